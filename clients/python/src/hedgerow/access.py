@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any, Literal
 
 from ._json import build
-from ._transport import Call, Transport, new_key, pages, path
+from ._transport import _PAGE, Call, Transport, new_key, pages, path
 from .errors import UnavailableError
 
 
@@ -122,7 +122,7 @@ class Access:
         while page["more"]:
             found = self._transport.json(
                 Call(
-                    "GET", path("audit"), {**query, "limit": 1000, "after": page["cursor"] or None}
+                    "GET", path("audit"), {**query, "limit": _PAGE, "after": page["cursor"] or None}
                 )
             )
             if "silentCells" in found:

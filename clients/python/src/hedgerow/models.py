@@ -1,26 +1,29 @@
+# Generated from openapi.yaml and models.txt by GeneratedFilesTest. Do not edit.
 """Records of the REST API."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Literal
 
-from ._display import count_text, html_table, one_line, plain_lines, value_text
+from . import _methods
+
+counts_text = _methods.counts_text
 
 
 @dataclass(frozen=True, slots=True)
 class Violation:
-    """One problem of an input: its place, what is wrong, and what to do."""
+    """One problem in an input."""
 
+    #: The position as the user knows it: ``file:line:column``, ``row 12``, a property
     place: str
+    #: What is wrong and what was expected, one sentence without a full stop
     problem: str
+    #: What to do, or empty when the problem says it
     fix: str = ""
 
-    @one_line
-    def __str__(self) -> str:
-        return f"{self.place}: {self.problem}" + (f" ({self.fix})" if self.fix else "")
+    __str__ = _methods.violation_str
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,42 +35,39 @@ class Counts:
     deleted: int = 0
 
 
-def counts_text(counts: Mapping[str, Counts]) -> str:
-    """The counts as text, such as ``3 Airport inserted, 1 Route deleted``."""
-    parts = [
-        f"{number:,} {name} {action}"
-        for name, count in counts.items()
-        for action, number in (
-            ("inserted", count.inserted),
-            ("updated", count.updated),
-            ("deleted", count.deleted),
-        )
-        if number
-    ]
-    return ", ".join(parts) or "nothing changed"
-
-
 @dataclass(frozen=True, slots=True)
 class ChangedEntity:
-    """The labels of a changed node of an open graph."""
+    """A changed node of an open graph."""
 
+    #: Of a node that exists afterwards
     labels: tuple[str, ...] | None = None
+    #: Of a node that existed
     labels_before: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class ChangeView:
-    """A changed row as the node presents it: with captions, word diffs and short vectors."""
+    """A changed row as people and models read it. In all of its texts, backslashes and characters
+    that are invisible or control a display are escaped.
+    """
 
+    #: Names the row within a review
     id: str
+    #: The labels, joined by colons, or the relationship type
     label: str
+    #: The label and the captions as text
     subject: str
+    #: The fields on one line. It names all of them. Long values are cut, except those of checks and
+    #: stored queries, and some that say little are left out.
     details: str
 
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """A changed row. ``data`` has the new values and ``before`` the old ones."""
+    """A changed row: ``data`` has the new values and ``before`` the old ones. The feed has no
+    ``before``. In an open graph they have the properties, ``type`` is the first label, and ``key``
+    is the element id.
+    """
 
     op: Literal["insert", "update", "delete"]
     type: str = ""
@@ -77,93 +77,72 @@ class Change:
     target: Any = field(default=None, metadata={"json": "to"})
     data: dict[str, Any] | None = None
     before: dict[str, Any] | None = None
+    #: Only for a node of an open graph
     entity: ChangedEntity | None = None
+    #: Not in the feed
     view: ChangeView | None = None
 
-    @one_line
-    def __str__(self) -> str:
-        if self.view:
-            return f"{self.op} {self.view.subject}"
-        row = (
-            f"{self.type} {self.key}" if self.type else f"{self.edge} {self.source} → {self.target}"
-        )
-        return f"{self.op} {row}"
-
-    def _cells(self) -> tuple[str, str, str]:
-        return (
-            self.op,
-            str(self).removeprefix(f"{self.op} "),
-            self.view.details if self.view else "",
-        )
-
-
-def _changes_html(head: str, changes: tuple[Change, ...], total: int) -> str:
-    rows = [change._cells() for change in changes[:20]]
-    return html_table(("change", "row", "properties"), rows, f"{head}, {count_text(total, 'row')}")
+    __str__ = _methods.change_str
+    _cells = _methods.change_cells
 
 
 @dataclass(frozen=True, slots=True)
 class Commit:
-    """The result of a write, or a commit in the history of a branch.
-
-    Attributes:
-        commit: Its id. Queries accept it as ``at``.
-        counts: The changed rows by type.
-        readable: False if its state is older than the retention of the graph.
-        replayed: Whether an earlier call with the same key made the commit.
-        read: The number of rows of a load, also those without a change.
-        preview: Whether nothing was written. ``commit`` is then the newest one.
-        diff: The first 1,000 changes of a preview.
-        schema: How a merge has changed the schema.
-    """
+    """One commit of a branch. Or: The result of a write: its commit and the changed rows."""
 
     branch: str
     commit: str
+    #: The numbers of inserted, changed and deleted rows by type
     counts: dict[str, Counts] = field(default_factory=dict)
     at: datetime | None = None
     actor: str = ""
     message: str = ""
+    #: The head of the merged branch
     merged_from: str | None = None
+    #: False if its state is older than the retention of the graph
     readable: bool = True
+    #: Whether this is the first response to a repeated request
     replayed: bool = False
+    #: For a load, the number of rows read, also rows without a change
     read: int | None = None
+    #: Whether this is a preview. ``commit`` is then the head.
     preview: bool = False
+    #: The changed rows, if the request asked for them
     diff: tuple[Change, ...] = ()
+    #: For a merge, and the preview of a revert, what changes in the schema
     schema: tuple[str, ...] = ()
 
-    @one_line
-    def __str__(self) -> str:
-        # a commit of the history can have changed the schema without saying so here
-        is_unknown = self.schema or self.at is not None
-        rows = "no row written" if is_unknown and not self.counts else counts_text(self.counts)
-        what = "; ".join([f"{self.branch} at {self.commit}: {rows}", *self.schema])
-        return f"preview, {what}" if self.preview else what
-
-    def _repr_html_(self) -> str | None:
-        if not self.preview:
-            return None
-        total = sum(each.inserted + each.updated + each.deleted for each in self.counts.values())
-        return _changes_html(str(self), self.diff, total)
+    __str__ = _methods.commit_str
+    _repr_html_ = _methods.commit_repr_html
 
 
 @dataclass(frozen=True, slots=True)
 class Branch:
-    """A branch and its newest commit. A review of it needs so many ``approvals``."""
+    """A branch and its head. Every branch except the first has its parent and the commit at which
+    it starts.
+    """
 
     name: str
+    #: The head of the branch
     commit: str
+    #: The parent branch
     parent: str | None = None
+    #: The commit of the parent at which the branch starts
     forked_at: str | None = None
     created_at: datetime | None = None
+    #: When its time to live ends, unless it gets a commit
     expires_at: datetime | None = None
+    #: Whether its merge deletes it
     delete_on_merge: bool = False
+    #: Whether only merges of reviews change it
     protected: bool = False
+    #: How many other people must approve a review of it
     approvals: int = 0
 
 
 @dataclass(frozen=True, slots=True)
 class Tag:
-    """A permanent name for a commit. Methods accept it as ``at``."""
+    """A permanent name for a commit. It can be read wherever a branch can."""
 
     name: str
     commit: str
@@ -174,67 +153,61 @@ class Tag:
 
 @dataclass(frozen=True, slots=True)
 class NodeChange:
-    """A commit that changed a node. For a merge, ``merged`` has the changes that it brought."""
+    """A commit that changed a node."""
 
     commit: str
+    #: The branch of the commit
     branch: str
     at: datetime
     actor: str
     message: str
+    #: The change of the node
     changes: tuple[Change, ...]
+    #: For a merge, the changes on other branches that it contains, newest first
     merged: tuple[NodeChange, ...]
 
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Diff:
-    """The rows that differ between two views.
-
-    Attributes:
-        counts: The differences by type. Complete if ``counted``.
-        changes: As many as the call asked for.
-        truncated: Whether there are more changes.
-    """
+    """The difference between two views."""
 
     from_: str
     to: str
+    #: The numbers of inserted, changed and deleted rows by type
     counts: dict[str, Counts]
+    #: Whether ``counts`` is complete. It is not if more than 250,000 rows differ.
     counted: bool
+    #: Nodes before edges, ordered by type and key
     changes: tuple[Change, ...]
+    #: Whether there are more changes after this page
     truncated: bool
 
-    def __repr__(self) -> str:
-        return f"Diff({self})"
-
-    @one_line
-    def __str__(self) -> str:
-        return f"{self.from_} to {self.to}: {counts_text(self.counts)}"
-
-    def _repr_html_(self) -> str:
-        total = sum(each.inserted + each.updated + each.deleted for each in self.counts.values())
-        return _changes_html(str(self), self.changes, total)
+    __repr__ = _methods.diff_repr
+    __str__ = _methods.diff_str
+    _repr_html_ = _methods.diff_repr_html
 
 
 @dataclass(frozen=True, slots=True)
 class Resolution:
-    """Settles a conflict of a merge, see :meth:`Conflict.take` and :meth:`Conflict.set`."""
+    """The resolution of one conflict."""
 
     entity: str
     property: str | None
-    take: str | None = None
+    take: Literal["ours", "theirs", "base"] | None = None
+    #: A value, instead of ``take``
     value: Any = None
 
-    def _json(self) -> dict[str, Any]:
-        chosen = {"value": self.value} if self.take is None else {"take": self.take}
-        return {
-            "entity": self.entity,
-            **({"property": self.property} if self.property else {}),
-        } | chosen
+    _json = _methods.resolution_json
 
 
 @dataclass(frozen=True, slots=True)
 class Side:
-    """One side of a conflict: its value, and the commit that set it if that is known."""
+    """One side of a conflict: the state before both changes, the branch that gets the merge
+    (``ours``), or the merged branch (``theirs``). It has the commit that set the value, if that is
+    known, also if a merge brought it to the branch.
+    """
 
+    #: The value, or all properties of a row; null if there is none
     value: Any = None
     commit: str | None = None
     actor: str | None = None
@@ -244,102 +217,82 @@ class Side:
 
 @dataclass(frozen=True, slots=True)
 class Conflict:
-    """A property or row that both branches changed differently.
+    """A conflict: both branches changed the same row or property in different ways."""
 
-    Attributes:
-        entity: The row, such as ``Airport ABE``.
-        ours: The branch that receives the merge.
-        theirs: The merged branch.
-        base: The state before both changes.
-    """
-
+    #: The row. Repeat it in a resolution.
     entity: str
+    #: ``duplicate`` has no resolution: its nodes must be unified
     kind: str
+    #: The id of the conflict: the row, and the property after a dot
     id: str = ""
     property: str | None = None
+    #: The state before both changes
     base: Side = Side()
+    #: The branch that gets the merge
     ours: Side = Side()
+    #: The merged branch
     theirs: Side = Side()
+    #: In an open graph, the entity for people
     caption: str | None = None
     problem: str = ""
+    #: Of the three values. A decision of a review applies while it stays the same.
     digest: str = ""
 
-    def take(self, side: Literal["ours", "theirs", "base"]) -> Resolution:
-        """Settles the conflict with the value of one side."""
-        return Resolution(self.entity, self.property, take=side)
-
-    def set(self, value: Any) -> Resolution:
-        """Settles the conflict with another value."""
-        return Resolution(self.entity, self.property, value=value)
-
-    @one_line
-    def __str__(self) -> str:
-        sides = f"ours {value_text(self.ours.value)}, theirs {value_text(self.theirs.value)}"
-        what = self.problem or f"{self.entity}: {self.kind}"
-        return f"{what} ({sides}, base {value_text(self.base.value)})"
+    take = _methods.conflict_take
+    set = _methods.conflict_set
+    __str__ = _methods.conflict_str
 
 
 @dataclass(frozen=True, slots=True, repr=False)
 class MergePreview:
-    """What a merge would do. With violations or unsettled conflicts, it would be refused."""
+    """The preview of a merge. With violations, the merge would be refused."""
 
     from_: str
     into: str
     from_commit: str
     into_commit: str
+    #: The numbers of inserted, changed and deleted rows by type
     counts: dict[str, Counts]
     changes: tuple[Change, ...]
+    #: Ordered by id
     conflicts: tuple[Conflict, ...]
+    #: The constraints that the merged rows violate. The merge is refused.
     violations: tuple[Violation, ...]
+    #: Whether there are more changes or conflicts than the response lists
     truncated: bool
+    #: What changes in the schema
     schema: tuple[str, ...] = ()
+    #: The number of all conflicts
     in_conflict: int = 0
+    #: The ``after`` of the next page of conflicts; absent on the last one
     next: str | None = None
 
-    def __repr__(self) -> str:
-        return f"MergePreview({self})"
-
-    @one_line
-    def __str__(self) -> str:
-        conflicts = count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
-        return f"{self.from_} into {self.into}: {counts_text(self.counts)}, {conflicts}"
-
-    def _repr_html_(self) -> str:
-        total = sum(each.inserted + each.updated + each.deleted for each in self.counts.values())
-        html = _changes_html(str(self), self.changes, total)
-        if self.conflicts:
-            rows = [
-                tuple(
-                    map(
-                        value_text,
-                        (
-                            each.entity,
-                            each.property,
-                            each.base.value,
-                            each.ours.value,
-                            each.theirs.value,
-                        ),
-                    )
-                )
-                for each in self.conflicts[:20]
-            ]
-            names = ("conflict", "property", "base", "ours", "theirs")
-            html += html_table(names, rows, count_text(len(self.conflicts), "conflict"))
-        return html
+    __repr__ = _methods.merge_preview_repr
+    __str__ = _methods.merge_preview_str
+    _repr_html_ = _methods.merge_preview_repr_html
 
 
 @dataclass(frozen=True, slots=True)
 class ReviewEffect:
     """What the merge of a review would do now, with its decisions."""
 
+    #: The head of ``from``; send it as ``if_from``
     from_commit: str
+    #: The head of ``into``; send it as ``if_into``
     into_commit: str
+    #: A digest of the changes and the stored decisions; send it as ``if_decisions``
     decisions: str
+    #: The numbers of rows that queries read differently afterwards, by type
     counts: dict[str, Counts]
+    #: The number of conflicts without a decision that applies
     open_conflicts: int
+    #: Why the merge would be refused otherwise
     violations: tuple[Violation, ...]
+    #: Checks of ``into`` that have rows on the result, or cannot run on it
     failed_checks: tuple[str, ...]
+    #: Why some of ``failed_checks`` could not run, by name
     checks_not_run: dict[str, str]
+    #: Why the protection of ``into`` does not let the caller merge
     objection: str | None = None
 
 
@@ -354,220 +307,277 @@ class ReviewReturn:
 
 @dataclass(frozen=True, slots=True)
 class LeftOut:
-    """Rows that a reviewer has taken out of a review. ``changes`` has the first 100 as text."""
+    """Rows that a reviewer has returned to the merge base."""
 
     actor: str
     reason: str
     rows: int
+    #: The first 100, a line each; none after an erasure in the graph
     changes: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Approvals:
-    """Who has approved what would be merged now or was merged, and how many the branch needs."""
+    """Who has approved what would be merged now, or what was merged."""
 
+    #: By the target branch
     needed: int
     users: tuple[str, ...]
+    #: Whether an administrator has merged it with fewer
     overridden: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Review:
-    """A request to merge a branch. ``merged`` is the commit of the merge."""
+    """A request to merge a branch, which waits for a caller who may."""
 
     id: str
     from_: str
     into: str
     title: str
     message: str
+    #: Who asked for the merge
     author: str
     created_at: datetime
+    #: The newest commit of ``from`` when the author asked
     commit: str
+    #: ``open``, ``returned``, ``merged`` or ``closed``
     state: Literal["open", "returned", "merged", "closed"]
+    #: What the merge would do now, with the stored decisions. Absent if the review has ended, while
+    #: the node is too busy, and in a list if it takes long.
     effect: ReviewEffect | None = None
+    #: The last time that a reviewer gave it back to its author
     returned: ReviewReturn | None = None
+    #: Why it was closed without a merge
     reason: str | None = None
+    #: The commit of the merge
     merged: str | None = None
+    #: What reviewers have taken out of the branch; absent in lists
     left_out: tuple[LeftOut, ...] = ()
+    #: Why the rule of ``into`` has not merged it
     not_automatic: str | None = None
+    #: Absent if there are none and none are needed, and in lists
     approvals: Approvals | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class RowProblem:
-    """Rows of an import that could not be loaded as they are, such as repeated keys."""
+    """Rows that cannot be loaded as they are, and what happens to them."""
 
     kind: str
+    #: The names of the files
     table: str
+    #: The column, or the columns of a key
     column: str
+    #: The number of rows
     rows: int
+    #: Some values, each with its place
     examples: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class ImportedGraph:
-    """The open graph that some files describe, with the count of each label and type.
+    """The open graph that some files describe."""
 
-    Attributes:
-        notes: What the graph keeps differently from the files.
-    """
-
+    #: Such as "an edge list"
     format: str
     nodes: int
     relationships: int
+    #: The number of nodes that have each
     labels: dict[str, int]
+    #: The number of relationships that have each
     types: dict[str, int]
+    #: What the graph keeps differently from the files
     notes: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Import:
-    """The result of an import.
-
-    Attributes:
-        schema: What the node has inferred, in the schema language.
-        review: For a graph that existed: the review that merges the rows into ``main``.
+    """A proposal, with the first rows of each file. Or: The result of a load, with the id of the
+    review that it opened.
     """
 
     written: Commit | None = None
+    #: In the schema language
     schema: str = ""
+    #: Rows that cannot be loaded as they are
     problems: tuple[RowProblem, ...] = ()
+    #: The id of the review; absent for a new graph, and if no row differs
     review: str | None = None
+    #: In place of tables, for files that describe a graph
     graph: ImportedGraph | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Token:
-    """An access token. Only the response to its creation has the ``secret``."""
+    """An access token."""
 
     id: str
+    #: The actor of its commits: ``USER via NAME`` if a user owns it
     name: str
+    #: ``write`` includes ``read``. ``administer`` includes both, and the deletion of graphs and the
+    #: administration of tokens.
     right: Literal["read", "write", "administer"]
     created_at: datetime
+    #: The secret. Only the first response to the request contains it.
     secret: str | None = field(default=None, repr=False, metadata={"json": "token"})
+    #: The graphs that the token sees, as far as they exist. Absent: all graphs.
     graphs: tuple[str, ...] | None = None
     branches: str | None = None
+    #: The stored queries to which the token is limited. Absent: it is not limited.
     queries: tuple[str, ...] | None = None
     expires_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class StoredQuery:
-    """A stored query. A token that is limited to queries sees neither ``cypher`` nor ``gq``."""
+    """A stored query: one that belongs to a graph and is versioned with its branches. A token that
+    is limited to queries sees neither texts nor constants.
+    """
 
     name: str
+    #: ``saved``: people and programs run it. ``mutation``: the same for a query that writes.
+    #: ``watched``: reviews show how its result changes. ``check``: it must have no rows, and a
+    #: merge that gives it rows needs a reason.
     kind: Literal["saved", "watched", "check", "mutation"]
+    #: The commit that saved it
     commit: str
+    #: The defaults of parameters with a type, and the constant values of the others
     parameters: dict[str, Any]
+    #: The parameters that a caller gives, with their types in the schema language. Absent: none.
     types: dict[str, str] = field(default_factory=dict)
+    #: Its text, if that is Cypher
     cypher: str | None = None
+    #: Its text, if that is a declaration of a .gq file, in edition 2
     gq: str | None = None
     description: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Freshness:
-    """The commit that readers of a branch see, compared with its newest one."""
+    """The commit that readers of a branch see, compared with its newest commit."""
 
-    state: str
+    #: ``behind`` when a release is pinned and the branch has newer commits
+    state: Literal["fresh", "behind"]
+    #: The newest commit
     head: str
     head_at: datetime
+    #: The commit that readers see
     visible: str
     visible_at: datetime
+    #: How many commits readers do not see, at most 1,000
     commits: int
+    #: The age of the oldest commit that readers do not see
     lag_ms: int
 
 
 @dataclass(frozen=True, slots=True)
 class PinnedRelease:
-    """The commit that readers see until the next change of the release."""
+    """A pinned release."""
 
     commit: str
+    #: Who promoted it
     actor: str
     since: datetime
+    #: The commit that a rollback returns to
     previous: str | None = None
+    #: Why it was promoted although a check fails
     reason: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Release:
-    """What readers of a branch see. ``release`` is ``None`` while they see the newest commit."""
+    """The commit that readers of a branch see."""
 
     branch: str
     freshness: Freshness
+    #: Absent while readers follow the newest commit
     release: PinnedRelease | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class GraphInfo:
-    """A graph with its newest commit and the number of rows by type."""
+    """A graph with its default branch, row counts and last operation."""
 
     id: str
     name: str
+    #: The head of the default branch
     commit: str
     created_at: datetime
     schema_version: int
+    #: The default branch
     branch: str = "main"
+    #: The number of nodes or edges by type
     counts: dict[str, int] = field(default_factory=dict)
+    #: Whether its rows are in the archive location, until the next request for them
     hibernated: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class MovePlan:
-    """A graph with its subgraphs, the cell that can take them, and their size on disk."""
+    """What a move would do."""
 
+    #: The graph and its subgraphs
     graphs: tuple[str, ...]
     to: str
+    #: On disk, approximately
     bytes: int
 
 
 @dataclass(frozen=True, slots=True)
 class ArchivedBackup:
-    """A backup in the archive location, with every commit before ``at``."""
+    """A backup in the archive location."""
 
     id: str
+    #: It has every commit before this time
     at: datetime
 
 
 @dataclass(frozen=True, slots=True)
 class ArchiveStatus:
-    """What a server can read of the archives of its cell. The first of ``keys`` writes."""
+    """What a node can read of the archives of its cell."""
 
+    #: The ids of the node's keys; the first one writes
     keys: tuple[str, ...]
+    #: Those of the cell's hibernated graphs and backups, and of the backups of its graphs
     needed_keys: tuple[str, ...]
+    #: Whether some of these are not encrypted
     plaintext: bool
+    #: The number of checks: one for each hibernated graph and series of backups, and one for writes
     checked: int
+    #: The checks that were left after ten seconds or ten problems
     skipped: int
     problems: tuple[str, ...]
+    #: Absent without the setting ``archive-location``
     location: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class GraphStorage:
-    """The retention and the size of a graph.
-
-    Attributes:
-        state_bytes: Of the current rows, indexes and logs, before compression.
-        history_bytes: Of older versions and deleted rows, before compression.
-        disk_bytes: Of both on disk, approximately.
-        retention_days: ``None`` if the whole history is kept.
-        readable_since: ``None`` if the whole history is readable.
+    """The retention of a graph, and its size on the node that answers. The sizes of a large graph
+    can be some minutes old.
     """
 
+    #: Of the current rows, indexes and logs of all branches, before compression
     state_bytes: int
+    #: Of older versions and deleted rows, before compression
     history_bytes: int
+    #: Of both on disk, approximately. This counts against the tenant's quota.
     disk_bytes: int
+    #: How long a commit stays readable after the next one; absent for ever
     retention_days: int | None = None
+    #: Every state from this time on is readable; absent if the whole history is
     readable_since: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class DeletedGraph:
-    """A graph that can be undeleted until ``expires_at``."""
+    """A graph that can be undeleted."""
 
     id: str
     name: str
     deleted_at: datetime
+    #: It is removed within an hour after this time
     expires_at: datetime
 
 
@@ -583,7 +593,7 @@ class Property:
 
 @dataclass(frozen=True, slots=True)
 class NodeType:
-    """A node type."""
+    """A node type. Nodes of a type without a key have generated ids."""
 
     name: str
     key: tuple[str, ...]
@@ -593,67 +603,79 @@ class NodeType:
 
 @dataclass(frozen=True, slots=True)
 class EdgeType:
-    """The edges of one type between two node types.
-
-    Rows use ``name``, which is ``Source:TYPE:Target`` if the type has several ends. Cypher uses
-    ``relationship_type``.
+    """The edges of one type between two node types. A type with several ends is listed once for
+    each pair of them.
     """
 
+    #: The name in rows, changes and counts: the relationship type, or ``Source:TYPE:Target`` if
+    #: another pair or type has that name too
     name: str
+    #: The name in Cypher
     relationship_type: str
     source: str = field(metadata={"json": "from"})
     target: str = field(metadata={"json": "to"})
     properties: tuple[Property, ...] = ()
     key: tuple[str, ...] = ()
     description: str = ""
+    #: Whether parallel edges have generated ids
     multi: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Schema:
-    """The schema of a graph at a commit. ``text`` is in the schema language."""
+    """A graph's schema at a commit."""
 
     commit: str
     version: int
+    #: In the schema language
     text: str
     nodes: tuple[NodeType, ...]
     edges: tuple[EdgeType, ...]
+    #: Whether the graph takes any labels and properties. Then ``nodes`` and ``edges`` are what its
+    #: entities look like, if ``counts`` was requested: each label, and each relationship type
+    #: between two first labels.
     open: bool = False
 
-    def __str__(self) -> str:
-        return plain_lines(self.text)
+    __str__ = _methods.schema_str
 
 
 @dataclass(frozen=True, slots=True)
 class SchemaStep:
-    """One step of a schema change, and the number of rows that it reads, rewrites or hides.
+    """One step of a migration."""
 
-    ``category`` is ``additive``, ``checked``, ``converting``, ``soft drop`` or ``hard drop``.
-    ``complete`` is false if there were too many rows to search all for obstacles.
-    """
-
+    #: Its line in the plan
     step: str
-    category: str
+    #: ``checked`` and ``converting`` steps read all rows first. After a ``soft drop``, only earlier
+    #: commits have the values, and after a ``hard drop`` none.
+    category: Literal["additive", "checked", "converting", "soft drop", "hard drop"]
+    #: The number of rows that it reads, rewrites or hides
     rows: int
+    #: The number of problems that prevent it
     obstacles: int
+    #: False if there were too many rows to search all for obstacles
     complete: bool
 
 
 @dataclass(frozen=True, slots=True)
 class SchemaPlan:
-    """What a schema change would do. ``refusals`` are the first rows that prevent each step."""
+    """The migration of a branch to a schema."""
 
+    #: The version that the branch follows
     version: int
+    #: The version after the migration
     result: int
+    #: What the steps do to stored rows. Empty after a request to apply it.
     details: tuple[SchemaStep, ...]
+    #: The first rows that prevent each step
     refusals: tuple[Violation, ...]
-    #: The stored queries that no longer work after it. The ``place`` of each is its name.
+    #: The stored queries of the branch that no longer work after it, each with its name as the
+    #: place. They do not prevent it. Absent: none, or after a request to apply it.
     broken_queries: tuple[Violation, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Progress:
-    """The progress of the running step. A total of 0 is unknown."""
+    """The progress of the running step. A total that is absent or 0 is unknown."""
 
     done: int
     total: int = 0
@@ -663,7 +685,7 @@ class Progress:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """A step of an operation."""
+    """A step with its state (``running``, ``done`` or ``failed``) and duration."""
 
     name: str
     state: Literal["running", "done", "failed"]
@@ -672,7 +694,7 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Failure:
-    """The reason why an operation failed, and the step."""
+    """The reason of a failure, and the step in which it happened."""
 
     code: str
     detail: str
@@ -681,10 +703,11 @@ class Failure:
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """An object on which an operation works."""
+    """An object on which the operation works."""
 
     kind: str
     id: str
+    #: The name of the graph, while it exists
     name: str | None = None
 
 
@@ -700,22 +723,33 @@ class CellMember:
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """One store of a fleet. Only a new one has the ``token`` for its first node."""
+    """One store of a fleet: a node, or a cluster. The sizes are those of one member at the last
+    heartbeat.
+    """
 
     name: str
+    #: 0 for the control cell
     number: int
     state: Literal["joining", "ready", "cordoned", "removed"]
+    #: Whether its heartbeats are missing
     silent: bool
     tier: str
     members: tuple[CellMember, ...]
+    #: Its taken slots: with deleted and arriving graphs, without subgraphs
     graphs: int
     slots: int
     stored_bytes: int
     free_bytes: int
+    #: Of the graphs that are loaded for queries
     memory_bytes: int
+    #: Until then, its instance is not replaced automatically
     maintained_until: datetime | None = None
+    #: The rule that keeps its silent instance from being replaced
     replacement_blocked: str | None = None
+    #: Why it could not commit at its last heartbeat; it then gets no new graphs
     write_failure: str | None = None
+    #: For ``hedgerow up --cell-token``, valid once within an hour. Only the first response to the
+    #: creation contains it.
     token: str | None = field(default=None, repr=False)
 
 
@@ -724,9 +758,13 @@ class Tier:
     """A class of cells, with the limits of the graphs in them."""
 
     name: str
+    #: Graphs in one cell
     slots: int
+    #: Of one graph on disk, with its history; absent for no limit
     graph_bytes: int | None = None
+    #: The working memory of one token on one node; absent for the limit of the node
     query_bytes: int | None = None
+    #: That may create graphs in it; absent for all. Only the operator sees them.
     tenants: tuple[str, ...] | None = None
 
 
@@ -740,20 +778,25 @@ class Placement:
     cell: str
     tier: str
     state: Literal["reserved", "active", "moving", "deleted"]
+    #: Grows with each attempt to move it
     epoch: int
+    #: The URLs of the cell's nodes. Every other node forwards to them.
     route: tuple[str, ...]
     parent: str | None = None
+    #: The cell to which it is moving
     destination: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class PlacementCandidate:
-    """A cell that was considered for a new graph. The lowest ``load`` wins."""
+    """A cell that was considered."""
 
     cell: str
     graphs: int
     free_bytes: int
+    #: Its graphs with the new one, divided by the free GiB of its disk. The lowest wins.
     load: float
+    #: Absent if it can take the graph
     refusal: str | None = None
 
 
@@ -762,6 +805,7 @@ class PlacementExplanation:
     """Where a new graph would go."""
 
     candidates: tuple[PlacementCandidate, ...]
+    #: Absent if no cell can take it
     chosen: str | None = None
 
 
@@ -776,21 +820,27 @@ class Transfer:
 
 @dataclass(frozen=True, slots=True)
 class ClusterMember:
-    """A node of a cluster: its ``leader``, a ``voter`` or a ``learner``."""
+    """A member."""
 
+    #: The id of its instance
     node: str
+    #: For other nodes, ``HOST:PORT``
     address: str
-    role: str
+    #: ``leader``, ``voter``, or ``learner``, which has a copy of the data and does not vote
+    role: Literal["leader", "voter", "learner"]
+    #: The time since its last answer to the leader
     silent_millis: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Cluster:
-    """The members of a replicated cell, and the ``format`` that they write."""
+    """A cluster with its members."""
 
     id: str
     members: tuple[ClusterMember, ...]
+    #: How long old versions of tables, operations and tokens are kept
     retention_days: int
+    #: Of the data and messages that the members write
     format: int
 
 
@@ -800,12 +850,13 @@ class Tenant:
 
     name: str
     graphs: int
+    #: The secret of a new administrator. Only the first response to the request contains it.
     token: str | None = field(default=None, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
 class VolumeSnapshot:
-    """A copy of a volume at one moment."""
+    """A copy of a volume at one moment. It can be used when its state is ``completed``."""
 
     name: str
     handle: str
@@ -815,12 +866,13 @@ class VolumeSnapshot:
 
 @dataclass(frozen=True, slots=True)
 class ProviderVolume:
-    """A volume with the whole store of a cell."""
+    """A volume of the provider, with the whole store of a cell."""
 
     id: str
     handle: str
     zone: str
     gibibytes: int
+    #: Grows with each attachment
     epoch: int
     snapshots: tuple[VolumeSnapshot, ...]
     instance: str | None = None
@@ -829,20 +881,25 @@ class ProviderVolume:
 
 @dataclass(frozen=True, slots=True)
 class ProviderInstance:
-    """A machine that is ``new``, ``spare``, ``silent``, ``attached`` or ``stopped``."""
+    """An instance of the provider."""
 
     id: str
+    #: The provider's name for it
     handle: str
     zone: str
-    state: str
+    #: ``new`` waits for an empty volume, and ``spare`` for that of another instance; ``silent``
+    #: runs, but its process does not wait
+    state: Literal["new", "spare", "silent", "attached", "stopped"]
     volumes: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Provider:
-    """What the provider has for a fleet, and what an operator has to repair."""
+    """The machines and volumes that the provider has for this fleet."""
 
+    #: Its setting; ``none`` without a provider
     name: str
     instances: tuple[ProviderInstance, ...]
     volumes: tuple[ProviderVolume, ...]
+    #: What an operator has to repair
     problems: tuple[str, ...]

@@ -113,11 +113,13 @@ public final class GraphClient {
         return transport.call(SchemaEndpoints.APPLY_SCHEMA, new SchemaRequest(graph, requested));
     }
 
-    /** The branches, ordered by name. */
+    /** Returns all branches, ordered by name. */
     public List<History.Branch> branches() {
         return transport
-                .call(BranchEndpoints.LIST_BRANCHES, new PageOfGraph(graph, PageRequest.FIRST))
-                .branches();
+                .pages(BranchEndpoints.LIST_BRANCHES, page -> new PageOfGraph(graph, page))
+                .stream()
+                .flatMap(page -> page.branches().stream())
+                .toList();
     }
 
     /** Creates a branch that starts at a view. */
@@ -130,7 +132,7 @@ public final class GraphClient {
         return transport.call(BranchEndpoints.DELETE_BRANCH, new OfBranch(graph, name));
     }
 
-    /** All tags, ordered by name. */
+    /** Returns all tags, ordered by name. */
     public List<History.Tag> tags() {
         return transport
                 .pages(BranchEndpoints.LIST_TAGS, page -> new PageOfGraph(graph, page))
@@ -352,12 +354,15 @@ public final class GraphClient {
         return transport.call(ReviewEndpoints.OPEN_REVIEW, new OpenReviewRequest(graph, body));
     }
 
-    /** The newest requests to merge a branch. */
+    /** Returns all requests to merge a branch, newest first. */
     public List<Review> reviews() {
-        var request =
-                new ListReviewsRequest(
-                        graph, Optional.empty(), PageRequest.first(PageRequest.LIMIT_MAX));
-        return transport.call(ReviewEndpoints.LIST_REVIEWS, request).reviews();
+        return transport
+                .pages(
+                        ReviewEndpoints.LIST_REVIEWS,
+                        page -> new ListReviewsRequest(graph, Optional.empty(), page))
+                .stream()
+                .flatMap(page -> page.reviews().stream())
+                .toList();
     }
 
     public Review review(String id) {

@@ -24,7 +24,7 @@ public record AccessKey(
      * A page of access keys. {@code next} is the position of the next page, empty on the last one.
      */
     @SchemaName("KeyPage")
-    public record Page(List<AccessKey> keys, Optional<String> next) {}
+    public record Page(List<AccessKey> keys, Optional<String> next) implements Paged {}
 
     /** A revoked key. */
     @SchemaName("RevokedKey")

@@ -33,7 +33,8 @@ public record GraphQuery(
     /** Queries at a commit, ordered by name. {@code next} is the position of the next page. */
     @SchemaName("GraphQueryPage")
     public record GraphQueries(
-            String graph, String commit, List<GraphQuery> queries, Optional<String> next) {}
+            String graph, String commit, List<GraphQuery> queries, Optional<String> next)
+            implements Paged {}
 
     /**
      * A query of the graph. Each of its parameters needs a type, a value, or both.

@@ -55,7 +55,8 @@ public final class History {
 
     /** A page of branches. {@code next} is the position of the next page, empty on the last one. */
     @SchemaName("BranchPage")
-    public record Branches(String graph, List<Branch> branches, Optional<String> next) {}
+    public record Branches(String graph, List<Branch> branches, Optional<String> next)
+            implements Paged {}
 
     /** A permanent name for a commit. It can be read wherever a branch can. */
     public record Tag(
@@ -106,7 +107,8 @@ public final class History {
      * with older commits.
      */
     @SchemaName("CommitPage")
-    public record Log(String graph, String branch, List<Commit> commits, Optional<String> next) {}
+    public record Log(String graph, String branch, List<Commit> commits, Optional<String> next)
+            implements Paged {}
 
     /**
      * A changed row: {@code data} has the new values and {@code before} the old ones. The feed has

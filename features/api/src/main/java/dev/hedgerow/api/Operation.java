@@ -60,7 +60,8 @@ public record Operation(
      */
     @SchemaName("OperationPage")
     public record Page(
-            List<Operation> operations, Optional<String> next, Optional<List<String>> silentCells) {
+            List<Operation> operations, Optional<String> next, Optional<List<String>> silentCells)
+            implements Paged {
         public Page(List<Operation> operations, Optional<String> next) {
             this(operations, next, Optional.empty());
         }

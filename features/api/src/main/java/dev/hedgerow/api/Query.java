@@ -182,7 +182,7 @@ public record Query(
      *
      * @param next the position of the next page, empty on the last one
      */
-    public record SlowQueries(List<SlowQuery> queries, Optional<String> next) {
+    public record SlowQueries(List<SlowQuery> queries, Optional<String> next) implements Paged {
         public SlowQueries {
             queries = List.copyOf(queries);
         }

@@ -70,7 +70,8 @@ public record Review(
 
     /** A page of reviews, newest first. {@code next} is the position of the next page. */
     @SchemaName("ReviewPage")
-    public record Reviews(String graph, List<Review> reviews, Optional<String> next) {}
+    public record Reviews(String graph, List<Review> reviews, Optional<String> next)
+            implements Paged {}
 
     /** The message of a reviewer to the author. */
     @SchemaName("ReviewReturn")
@@ -135,7 +136,8 @@ public record Review(
             String intoCommit,
             List<ReviewConflict> conflicts,
             long total,
-            Optional<String> next) {}
+            Optional<String> next)
+            implements Paged {}
 
     /** A conflict, and the decision that applies to its present values. */
     public record ReviewConflict(History.Conflict conflict, Optional<Decision> decision) {}

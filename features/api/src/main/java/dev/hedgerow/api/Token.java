@@ -30,7 +30,7 @@ public record Token(
         Optional<Instant> expiresAt) {
     /** A page of tokens. {@code next} is the position of the next page, empty on the last one. */
     @SchemaName("TokenPage")
-    public record Page(List<Token> tokens, Optional<String> next) {}
+    public record Page(List<Token> tokens, Optional<String> next) implements Paged {}
 
     /**
      * A revoked token.

@@ -7,7 +7,6 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** The commands {@code tenant create|token|list}. */
@@ -31,7 +30,9 @@ public final class TenantCommands implements PlainCommand.Group {
                                 "token",
                                 AccessEndpoints.CREATE_TENANT_TOKEN,
                                 "Print the token of a further administrator of a tenant")
-                        .printing(this::print));
+                        .printing(this::print),
+                PlainCommand.of("list", AccessEndpoints.LIST_TENANTS, "List the tenants")
+                        .joining(Token.TenantPage::tenants, Token.TenantPage::new, this::printAll));
     }
 
     private void print(Token.Tenant tenant) {
@@ -43,16 +44,10 @@ public final class TenantCommands implements PlainCommand.Group {
                         tenant.name());
     }
 
-    @Command(name = "list", description = "List the tenants")
-    int list() {
-        List<Token.Tenant> tenants =
-                session.node().pages(AccessEndpoints.LIST_TENANTS, page -> page).stream()
-                        .flatMap(page -> page.tenants().stream())
-                        .toList();
+    private void printAll(Token.TenantPage all) {
         Table table = Table.of("TENANT", ">GRAPHS");
-        tenants.forEach(tenant -> table.row(tenant.name(), TextFormat.count(tenant.graphs())));
-        return session.answer(
-                new Token.TenantPage(tenants, Optional.empty()),
-                _ -> table.print(session.terminal()));
+        all.tenants()
+                .forEach(tenant -> table.row(tenant.name(), TextFormat.count(tenant.graphs())));
+        table.print(session.terminal());
     }
 }

@@ -1,9 +1,12 @@
 package dev.hedgerow.cli.command;
 
+import static dev.hedgerow.cli.terminal.Table.column;
+
 import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
@@ -20,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code branch create|list|protect|unprotect|delete|unify}. */
 @Command(name = "branch", description = "Create, list, protect and delete branches")
-public final class BranchCommands {
+public final class BranchCommands implements PlainCommand.Group {
     private final Session session;
 
     public BranchCommands(Session session) {
@@ -58,30 +61,41 @@ public final class BranchCommands {
                                         .formatted(b.name(), b.graph(), from, b.commit())));
     }
 
-    @Command(name = "list", description = "List the branches of a graph and their heads")
-    int list(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
-        List<History.Branch> branches = calls(graphAddress).branches();
-        Table table = Table.of("BRANCH", "HEAD", "FROM", "AT", "CREATED", "PROTECTED", "ENDS");
-        for (History.Branch branch : branches) {
-            table.row(
-                    branch.name(),
-                    branch.commit(),
-                    branch.parent().orElse(""),
-                    branch.forkedAt().orElse(""),
-                    TextFormat.moment(branch.createdAt()),
-                    (branch.allowSelfMerge()
-                                    ? "yes, self-merge"
-                                    : branch.isProtected() ? "yes" : "")
-                            + (branch.approvals() == 0
-                                    ? ""
-                                    : ", " + TextFormat.plural(branch.approvals(), "approval")),
-                    Stream.of(
-                                    TextFormat.moment(branch.expiresAt()),
-                                    branch.deleteOnMerge() ? "with its merge" : "")
-                            .filter(text -> !text.isEmpty())
-                            .collect(Collectors.joining(", or ")));
-        }
-        return session.answer(branches, b -> session.table(table, "There are no branches."));
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "list",
+                                BranchEndpoints.LIST_BRANCHES,
+                                "List the branches of a graph and their heads")
+                        .listing(
+                                History.Branches::branches,
+                                Table.with(
+                                        column("BRANCH", History.Branch::name),
+                                        column("HEAD", History.Branch::commit),
+                                        column("FROM", branch -> branch.parent().orElse("")),
+                                        column("AT", branch -> branch.forkedAt().orElse("")),
+                                        column(
+                                                "CREATED",
+                                                branch -> TextFormat.moment(branch.createdAt())),
+                                        column("PROTECTED", BranchCommands::protection),
+                                        column("ENDS", BranchCommands::end)),
+                                "There are no branches."));
+    }
+
+    private static String protection(History.Branch branch) {
+        return (branch.allowSelfMerge() ? "yes, self-merge" : branch.isProtected() ? "yes" : "")
+                + (branch.approvals() == 0
+                        ? ""
+                        : ", " + TextFormat.plural(branch.approvals(), "approval"));
+    }
+
+    private static String end(History.Branch branch) {
+        return Stream.of(
+                        TextFormat.moment(branch.expiresAt()),
+                        branch.deleteOnMerge() ? "with its merge" : "")
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", or "));
     }
 
     @Command(

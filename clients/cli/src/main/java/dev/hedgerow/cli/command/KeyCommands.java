@@ -30,7 +30,7 @@ public final class KeyCommands implements PlainCommand.Group {
                                 "list",
                                 TableEndpoints.LIST_KEYS,
                                 "List the keys, without their secrets")
-                        .printing(this::printAll),
+                        .joining(AccessKey.Page::keys, AccessKey.Page::new, this::printAll),
                 PlainCommand.of("revoke", TableEndpoints.REVOKE_KEY, "Revoke a key")
                         .saying(key -> "Revoked %s of %s".formatted(key.id(), key.name())));
     }

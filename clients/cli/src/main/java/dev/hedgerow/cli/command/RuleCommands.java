@@ -1,9 +1,9 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.Rules;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rule",
         description = "Set automatic merges, the lifetime of branches, and captions")
-public final class RuleCommands {
+public final class RuleCommands implements PlainCommand.Group {
     static final String TTL = "Delete it so long after its last commit, such as 12h or 7d";
     static final String ON_MERGE = "Delete it when it is merged into its parent";
 
@@ -35,10 +35,11 @@ public final class RuleCommands {
         this.session = session;
     }
 
-    @Command(name = "list", description = "List the rules of a graph")
-    int list(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
-        return print(
-                session.node().call(ReviewEndpoints.SHOW_RULES, new OfGraph(graphAddress.graph())));
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of("list", ReviewEndpoints.SHOW_RULES, "List the rules of a graph")
+                        .then(this::print));
     }
 
     private int print(Rules.GraphRules rules) {

@@ -34,7 +34,7 @@ public final class TokenCommands implements PlainCommand.Group {
                                 "list",
                                 AccessEndpoints.LIST_TOKENS,
                                 "List the tokens, without their secrets")
-                        .printing(this::printAll),
+                        .joining(Token.Page::tokens, Token.Page::new, this::printAll),
                 PlainCommand.of("revoke", AccessEndpoints.REVOKE_TOKEN, "Revoke a token")
                         .then(this::revoked),
                 PlainCommand.of(

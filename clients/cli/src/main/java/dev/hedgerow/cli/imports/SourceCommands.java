@@ -1,11 +1,11 @@
 package dev.hedgerow.cli.imports;
 
-import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Source;
 import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.api.SourceEndpoints.AddSourceRequest;
 import dev.hedgerow.api.SourceEndpoints.ChangeSourceRequest;
 import dev.hedgerow.api.SourceEndpoints.ListSourcesRequest;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "source",
         description = "Follow a database or directory, so that a graph stays equal to it")
-public final class SourceCommands {
+public final class SourceCommands implements PlainCommand.Group {
     private static final String SAVE = "'hedgerow source plan --save FILE' writes the mapping";
     private static final String ADDRESS =
             "postgresql://USER@HOST/DATABASE, jdbc:DRIVER://USER@HOST:PORT/DATABASE, dynamodb://TABLE, s3://BUCKET/PREFIX, or a directory of the node. The password is in HEDGEROW_SOURCE_PASSWORD";
@@ -164,14 +164,22 @@ public final class SourceCommands {
                         .call(SourceEndpoints.ADD_SOURCE, new AddSourceRequest(graph, request)));
     }
 
-    @Command(name = "show", description = "Show a source with its freshness and last failure")
-    int show(@Parameters(paramLabel = "GRAPH") String graph) {
-        return session.answer(
-                session.node().call(SourceEndpoints.SHOW_SOURCE, new OfGraph(graph)),
-                source -> {
-                    print(source);
-                    printFailure(source);
-                });
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "show",
+                                SourceEndpoints.SHOW_SOURCE,
+                                "Show a source with its freshness and last failure")
+                        .printing(source -> {
+                            print(source);
+                            printFailure(source);
+                        }),
+                PlainCommand.of(
+                                "remove",
+                                SourceEndpoints.REMOVE_SOURCE,
+                                "Remove a source; the graph keeps its rows")
+                        .saying(source -> "Removed the source of " + source.graph()));
     }
 
     @Command(name = "list", description = "List the sources")
@@ -220,13 +228,6 @@ public final class SourceCommands {
             description = "Rebuild, and drop or convert what the database has dropped or changed")
     int migrate(@Parameters(paramLabel = "GRAPH") String graph) {
         return await(change(graph, "migrate"));
-    }
-
-    @Command(name = "remove", description = "Remove a source; the graph keeps its rows")
-    int remove(@Parameters(paramLabel = "GRAPH") String graph) {
-        return session.answer(
-                session.node().call(SourceEndpoints.REMOVE_SOURCE, new OfGraph(graph)),
-                _ -> session.print("Removed the source of " + graph));
     }
 
     private Source change(String graph, String action) {

@@ -6,6 +6,7 @@ import dev.hedgerow.cli.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -70,15 +71,35 @@ public record PlainCommand(
         public <T> PlainCommand listing(
                 Function<R, List<T>> items, Function<List<T>, Table> table, String nothing) {
             return with((session, arguments) -> {
-                var all = new ArrayList<T>();
-                Optional<String> after = Optional.empty();
-                do {
-                    R response = session.node().call(endpoint, arguments.request(endpoint, after));
-                    all.addAll(items.apply(response));
-                    after = response instanceof Paged page ? page.next() : Optional.empty();
-                } while (after.isPresent());
+                List<T> all = all(session, arguments, items);
                 return session.answer(all, _ -> session.table(table.apply(all), nothing));
             });
+        }
+
+        /**
+         * Prints the items of all pages as one page.
+         *
+         * @param page creates a last page from items and its empty {@code next}
+         */
+        public <T> PlainCommand joining(
+                Function<R, List<T>> items,
+                BiFunction<List<T>, Optional<String>, R> page,
+                Consumer<R> printer) {
+            return with((session, arguments) ->
+                    session.answer(
+                            page.apply(all(session, arguments, items), Optional.empty()), printer));
+        }
+
+        private <T> List<T> all(
+                Session session, RequestArguments arguments, Function<R, List<T>> items) {
+            var all = new ArrayList<T>();
+            Optional<String> after = Optional.empty();
+            do {
+                R response = session.node().call(endpoint, arguments.request(endpoint, after));
+                all.addAll(items.apply(response));
+                after = response instanceof Paged page ? page.next() : Optional.empty();
+            } while (after.isPresent());
+            return all;
         }
 
         /** Passes the response to code that prints in either format, and returns the exit code. */

@@ -4,13 +4,18 @@ import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
 import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.harness.GeneratedFile;
+import dev.hedgerow.harness.Repository;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** The committed OpenAPI document and TypeScript types equal those generated from api. */
+/**
+ * The committed OpenAPI document, TypeScript types and Python models equal those generated from
+ * api.
+ */
 final class GeneratedFilesTest {
 
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -47,6 +52,15 @@ final class GeneratedFilesTest {
         return Stream.ofNullable(RecordComments.of(owner).components().get(component.getName()))
                 .map(text -> text.replace("`", "").replace("\\", "\\\\"))
                 .map(text -> "%s.%s=%s\n".formatted(owner.getName(), component.getName(), text));
+    }
+
+    @Test
+    void pythonModelsMatchTheSchemas() throws Exception {
+        GeneratedFile.assertCurrent(
+                "clients/python/src/hedgerow/models.py",
+                PythonModels.of(
+                        YAML.readTree(OpenapiDocument.text()),
+                        Files.readString(Repository.file("clients/python/models.txt"))));
     }
 
     @Test

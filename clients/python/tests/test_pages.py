@@ -1,0 +1,98 @@
+"""Lists have the items of all pages. ``PagesTest`` does the same for Java and the commands."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from pathlib import Path
+
+import pytest
+import yaml
+from conftest import ROOT, SCHEMA, Node
+from test_endpoints import OPENAPI, WITHOUT_METHOD
+
+import hedgerow
+from hedgerow import _transport, access
+
+# The paged endpoints that have a method and are not covered here, by the reason.
+EXEMPT = {
+    "the caller sets a limit, and the result says whether there is more": """
+        diff listReviewChanges listReviewGroups
+    """,
+}
+
+Lister = Callable[[hedgerow.Client, hedgerow.Graph], Iterable[object]]
+LISTS: dict[str, Lister] = {
+    "listGraphs": lambda db, _: db.graphs(),
+    "listDeletedGraphs": lambda db, _: db.deleted_graphs(),
+    "listCellGraphs": lambda db, _: db.fleet.graphs_in("control"),
+    "listSources": lambda db, _: db.sources.list(),
+    "listOperations": lambda db, _: [each.targets for each in db.operations()],
+    "listTenants": lambda db, _: db.fleet.tenants(),
+    "listTokens": lambda db, _: db.tokens(),
+    "listUsers": lambda db, _: db.access.users(),
+    "listAudit": lambda db, _: db.access.audit(),
+    "listBranches": lambda _, graph: graph.branches(),
+    "listTags": lambda _, graph: graph.tags(),
+    "listCommits": lambda _, graph: graph.commits(),
+    "nodeHistory": lambda _, graph: graph.history("Customer", "c0"),
+    "listGraphQueries": lambda _, graph: graph.stored.list(),
+    "listReviews": lambda _, graph: graph.reviews.list(),
+    "listReviewConflicts": lambda _, graph: graph.reviews.conflicts(graph.reviews.list()[0]),
+}
+
+
+def create(db: hedgerow.Client, graph: hedgerow.Graph, files: Path, name: str) -> None:
+    """Creates an object of each kind, with the name in one of its fields."""
+    db.create_graph(name, "typed")
+    db.sources.add(name, hedgerow.Upstream(str(files)))
+    db.create_graph(f"gone-{name}", SCHEMA).delete().wait()
+    db.fleet.create_tenant(name)
+    db.create_token(name, "read")
+    db.access.create_user(f"u{name}", "12345678")
+    graph.create_tag(f"v-{name}")
+    graph.stored.save(name, "RETURN 1")
+    graph.create_branch(name)
+    # Both branches create this node, so each later review has one more conflict.
+    graph.query("CREATE (:Customer {id_: $name, email: 'main'})", {"name": name})
+    graph.query("MATCH (c {id_: 'c0'}) SET c.email = $name", {"name": name}, message=name)
+    graph.query("CREATE (:Customer {id_: $name, email: 'other'})", {"name": name}, at="other")
+    graph.query("CREATE (:Customer {id_: 'new'})", at=name)
+    graph.reviews.open(name)
+
+
+def test_lists_have_all_pages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    files = tmp_path / "files"
+    files.mkdir()
+    (files / "items.csv").write_text("id\n1\n")
+    names = [f"item{number}" for number in range(5)]
+    node = Node(tmp_path, "--source-locations", str(files))
+    try:
+        with hedgerow.connect(data=node.data) as db:
+            graph = db.create_graph("g", SCHEMA)
+            graph.query("CREATE (:Customer {id_: 'c0'})")
+            graph.create_branch("other")
+            for name in names:
+                create(db, graph, files, name)
+            graph.reviews.open("other")
+
+            monkeypatch.setattr(_transport, "_PAGE", 2)
+            monkeypatch.setattr(access, "_PAGE", 2)
+            for endpoint, lister in LISTS.items():
+                found = repr(list(lister(db, graph)))
+                assert all(name in found for name in names), f"{endpoint}: {found}"
+    finally:
+        node.kill()
+
+
+def test_every_paged_endpoint_is_covered_or_exempt() -> None:
+    paths = yaml.safe_load((ROOT / OPENAPI).read_text(encoding="utf-8"))["paths"]
+    paged = {
+        operation["operationId"]
+        for operations in paths.values()
+        for operation in operations.values()
+        if any(each.get("name") == "after" for each in operation.get("parameters", ()))
+    }
+    without_method = {name for names in WITHOUT_METHOD.values() for name in names.split()}
+    exempt = {name for names in EXEMPT.values() for name in names.split()}
+
+    assert paged - without_method == set(LISTS) | exempt
