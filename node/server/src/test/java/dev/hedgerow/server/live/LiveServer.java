@@ -1,21 +1,13 @@
 package dev.hedgerow.server.live;
 
-import dev.hedgerow.api.NodeStatus;
-import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.bolt.BoltLimits;
-import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.http.HttpRoute;
-import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;
-import dev.hedgerow.http.Routes;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Tracer;
-import dev.hedgerow.server.bolt.BoltEndpoint;
-import dev.hedgerow.server.cell.Gateway;
-import dev.hedgerow.server.mcp.McpRoute;
+import dev.hedgerow.server.Server;
 import dev.hedgerow.server.node.ClusterStart;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.Node;
@@ -25,20 +17,12 @@ import dev.hedgerow.server.node.NodeConfiguration.ClusterOptions;
 import dev.hedgerow.server.node.NodeConfiguration.TlsOptions;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeTls;
-import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
-import dev.hedgerow.server.status.Liveness;
-import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.server.trace.OtlpTracer;
 import dev.hedgerow.store.StoreOptions;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -54,8 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
@@ -85,21 +67,12 @@ final class LiveServer implements AutoCloseable {
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Optional<OtlpTracer> tracer;
+    private final Server server;
     private final Environment environment;
     private final Path data;
-    private final List<HttpRoute> routes;
-    private final HttpServer httpServer;
     private final Node node;
     private final String token;
-    private final Optional<NodeTls> tls;
-    private final BrowserSessions sessions;
-    private final RestContext restContext;
-    private final PrometheusMeterRegistry meters =
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final long bodyMemory;
     private final List<LiveServer> cells = new ArrayList<>();
-    private Optional<BoltServer> bolt = Optional.empty();
 
     LiveServer(Path folder) throws IOException {
         this(folder, Limits.DEFAULT);
@@ -225,75 +198,27 @@ final class LiveServer implements AutoCloseable {
 
     private LiveServer(Path folder, Limits limits, Quotas quotas, Mode mode) throws IOException {
         data = folder.resolve("data");
-        NodeConfiguration flagged = read(mode.flags());
-        tracer =
-                flagged.logging()
-                        .collector()
-                        .map(url ->
-                                new OtlpTracer(
-                                        url,
-                                        flagged.logging().sample(),
-                                        "1",
-                                        Environment.system()));
-        environment =
-                Environment.system().withTracer(tracer.isEmpty() ? Tracer.NONE : tracer.get());
-        tracer.ifPresent(traces -> traces.measure(meters));
-        NodeConfiguration configuration = configuration(flagged, quotas, mode);
+        NodeConfiguration configuration = configuration(read(mode.flags()), quotas, mode);
         var files = new NodeFiles(data, folder.resolve("home"));
-        bodyMemory = limits.bodies().memoryMax();
-        restContext = new RestContext(environment, quotas, limits.bodies().memoryMax());
-        sessions = restContext.sessions();
-        var version = new Version("1", "25", "s", environment.clock().instant());
-        var status =
-                new StatusRoutes(
-                        new Liveness(environment, () -> node().vitals()),
-                        () -> List.of(NodeStatus.Check.passed("started")),
-                        () -> version,
-                        meters,
-                        environment.random());
-        var gateway = new Gateway(restContext, environment);
-        routes = new ArrayList<>(gateway.routes());
-        routes.addAll(status.routes());
-        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         if (mode.founds() && !ClusterSetup.isMember(data)) {
-            var _ = ClusterStart.found(configuration, environment);
+            var _ = ClusterStart.found(configuration, Environment.system());
         }
-        tls = NodeTls.of(configuration, environment);
-        var settings =
-                new HttpServer.Settings(
-                        address, files.uploads(), Set.of(), limits, tls.map(Function.identity()));
-        httpServer =
-                HttpServer.start(
-                        settings,
-                        new Routes(
-                                Stream.concat(
-                                                routes.stream(),
-                                                Stream.of(
-                                                                List.of(gateway.link()),
-                                                                sessions.redirects(),
-                                                                new McpRoute(
-                                                                                gateway.routes(),
-                                                                                restContext,
-                                                                                "1",
-                                                                                environment)
-                                                                        .routes())
-                                                        .flatMap(List::stream))
-                                        .toList()),
-                        environment,
-                        meters);
+        server =
+                new Server(
+                        configuration,
+                        files,
+                        new Server.Settings("1", limits, Set.of()),
+                        Environment.system());
+        environment = server.environment();
         try {
-            ClusterStart.join(configuration, environment);
-            node = Node.start(configuration, "127.0.0.1:" + httpServer.port(), environment);
-            tls.ifPresent(certificate -> certificate.start(node, meters));
-            node.measure(meters, data, environment);
-            gateway.open(node.core().locator(), node.cellClient(), meters);
-            restContext.open(node.core(), node.routes(), node.id());
-            files.token(node.core().accessTokens());
-            token = Files.readString(files.tokenFile()).strip();
+            server.start(_ -> {});
+            server.serve();
         } catch (RuntimeException | Error e) {
-            httpServer.close();
+            server.close();
             throw e;
         }
+        node = server.node();
+        token = files.readToken();
     }
 
     private NodeConfiguration configuration(NodeConfiguration flagged, Quotas quotas, Mode mode) {
@@ -311,7 +236,7 @@ final class LiveServer implements AutoCloseable {
                 new NodeConfiguration.StoreSettings(
                         Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
                 quotas,
-                NodeConfiguration.LogOptions.DEFAULT,
+                flagged.logging(),
                 mode.cluster(),
                 flagged.cell(),
                 flagged.egress(),
@@ -343,7 +268,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     List<HttpRoute> routes() {
-        return List.copyOf(routes);
+        return server.routes();
     }
 
     Path data() {
@@ -359,12 +284,12 @@ final class LiveServer implements AutoCloseable {
     }
 
     BrowserSessions sessions() {
-        return sessions;
+        return server.sessions();
     }
 
     /** The certificate of its port. */
     NodeTls tls() {
-        return tls.orElseThrow();
+        return server.tls().orElseThrow();
     }
 
     /** The administrator's token. */
@@ -378,32 +303,21 @@ final class LiveServer implements AutoCloseable {
     }
 
     int openBolt(BoltLimits limits, boolean isAnonymous) {
-        var settings =
-                new BoltServer.Settings(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        tls.map(Function.identity()),
-                        limits,
-                        "1",
-                        Set.of("https://allowed.example"),
-                        Optional.<Supplier<String>>of(this::token).filter(_ -> isAnonymous));
-        bolt =
-                Optional.of(
-                        BoltEndpoint.open(
-                                settings, node, restContext, bodyMemory, meters, environment));
-        return bolt.get().port();
+        var requested =
+                new NodeConfiguration.Bolt(0, true, Set.of("https://allowed.example"), isAnonymous);
+        return server.openBolt(requested, limits).port();
     }
 
     void closeBolt() {
-        bolt.ifPresent(BoltServer::close);
-        bolt = Optional.empty();
+        server.closeBolt();
     }
 
     double counter(String name) {
-        return meters.get(name).functionCounter().count();
+        return server.meters().get(name).functionCounter().count();
     }
 
     double gauge(String name) {
-        return meters.get(name).gauge().value();
+        return server.meters().get(name).gauge().value();
     }
 
     /** Waits until a gauge has a value. */
@@ -419,7 +333,7 @@ final class LiveServer implements AutoCloseable {
 
     /** The number of running requests. */
     int running() {
-        return httpServer.running();
+        return server.http().running();
     }
 
     /** The response. */
@@ -527,12 +441,12 @@ final class LiveServer implements AutoCloseable {
     }
 
     URI url(String path) {
-        String scheme = tls.isPresent() ? "https" : "http";
-        return URI.create(scheme + "://127.0.0.1:" + httpServer.port() + path);
+        String scheme = server.tls().isPresent() ? "https" : "http";
+        return URI.create(scheme + "://127.0.0.1:" + server.http().port() + path);
     }
 
     int port() {
-        return httpServer.port();
+        return server.http().port();
     }
 
     /** Creates a graph with two towns and a road. Returns its id. */
@@ -579,12 +493,8 @@ final class LiveServer implements AutoCloseable {
     @Override
     public void close() {
         cells.forEach(LiveServer::close);
-        closeBolt();
         http.close();
-        tls.ifPresent(NodeTls::close);
-        httpServer.close();
-        node.close();
-        tracer.ifPresent(OtlpTracer::close);
+        server.close();
     }
 
     /** The id of the newest operation of a kind. Background work can be anywhere in the list. */
@@ -601,7 +511,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     String scrape() {
-        return meters.scrape();
+        return server.meters().scrape();
     }
 
     /** Starts a further cell of this node's fleet, which closes with it. */

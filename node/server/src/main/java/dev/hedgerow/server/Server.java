@@ -1,0 +1,267 @@
+package dev.hedgerow.server;
+
+import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.NodeStatus.Version;
+import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.bolt.BoltServer;
+import dev.hedgerow.http.HttpRoute;
+import dev.hedgerow.http.HttpServer;
+import dev.hedgerow.http.Limits;
+import dev.hedgerow.http.Routes;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.bolt.BoltEndpoint;
+import dev.hedgerow.server.cell.Gateway;
+import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
+import dev.hedgerow.server.mcp.McpRoute;
+import dev.hedgerow.server.node.ClusterStart;
+import dev.hedgerow.server.node.Node;
+import dev.hedgerow.server.node.NodeConfiguration;
+import dev.hedgerow.server.node.NodeFiles;
+import dev.hedgerow.server.node.NodeTls;
+import dev.hedgerow.server.node.PeerDiscovery;
+import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.session.BrowserSessions;
+import dev.hedgerow.server.status.Liveness;
+import dev.hedgerow.server.status.StatusRoutes;
+import dev.hedgerow.server.trace.OtlpTracer;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A node with its ports. The constructor opens the HTTP port, so that probes get answers during a
+ * long start. {@link #start} then starts the node, further ports can be opened, and {@link #serve}
+ * admits requests.
+ */
+public final class Server implements AutoCloseable {
+    /** A member that is further behind reports that it is not ready. */
+    private static final Duration LAG_MAX = Duration.ofSeconds(1);
+
+    private final NodeConfiguration configuration;
+    private final NodeFiles files;
+    private final Settings settings;
+    private final Optional<OtlpTracer> tracer;
+    private final Environment world;
+    private final RestContext restContext;
+    private final Gateway gateway;
+    private final PrometheusMeterRegistry meters =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final StatusRoutes status;
+    private final Optional<NodeTls> tls;
+    private final HttpServer httpServer;
+    private volatile Optional<Node> node = Optional.empty();
+    private volatile Optional<DynamoDbEndpoint> tables = Optional.empty();
+    private volatile Optional<BoltServer> bolt = Optional.empty();
+
+    /**
+     * @param hosts the names that a request can have in its {@code Host}; empty allows all
+     */
+    public record Settings(String version, Limits limits, Set<String> hosts) {}
+
+    public Server(
+            NodeConfiguration configuration,
+            NodeFiles files,
+            Settings settings,
+            Environment machine) {
+        this.configuration = configuration;
+        this.files = files;
+        this.settings = settings;
+        NodeConfiguration.LogOptions logging = configuration.logging();
+        tracer =
+                logging.collector()
+                        .map(url ->
+                                new OtlpTracer(url, logging.sample(), settings.version(), machine));
+        world = tracer.isEmpty() ? machine : machine.withTracer(tracer.get());
+        restContext =
+                new RestContext(
+                        world, configuration.quotas(), settings.limits().bodies().memoryMax());
+        gateway = new Gateway(restContext, world);
+        var version =
+                new Version(
+                        settings.version(),
+                        Runtime.version().toString(),
+                        "RocksDB",
+                        world.clock().instant());
+        var liveness =
+                new Liveness(world, () -> node.map(Node::vitals).orElse(Liveness.Vitals.NONE));
+        status = new StatusRoutes(liveness, this::checks, () -> version, meters, world.random());
+        tls = NodeTls.of(configuration, world);
+        httpServer =
+                HttpServer.start(
+                        new HttpServer.Settings(
+                                new InetSocketAddress(configuration.bind(), configuration.port()),
+                                files.uploads(),
+                                settings.hosts(),
+                                settings.limits(),
+                                tls.map(Function.identity())),
+                        allRoutes(),
+                        world,
+                        meters);
+    }
+
+    private Routes allRoutes() {
+        var routes = new ArrayList<>(routes());
+        routes.add(gateway.link());
+        routes.addAll(sessions().redirects());
+        routes.addAll(
+                new McpRoute(gateway.routes(), restContext, settings.version(), world).routes());
+        return new Routes(routes);
+    }
+
+    /** Returns the routes that the OpenAPI document describes. */
+    public List<HttpRoute> routes() {
+        return Stream.concat(gateway.routes().stream(), status.routes().stream()).toList();
+    }
+
+    /**
+     * Joins the cluster, if there is one, and starts the node.
+     *
+     * @param end see {@link Node#whenFailed}
+     */
+    public void start(Consumer<HedgerowException> end) {
+        ClusterStart.join(configuration, world);
+        Node started =
+                Node.start(configuration, configuration.bind() + ":" + httpServer.port(), world);
+        started.whenFailed(end);
+        node = Optional.of(started);
+        files.token(started.core().accessTokens());
+        tls.ifPresent(certificate -> certificate.start(started, meters));
+    }
+
+    void openTables(NodeConfiguration.DynamoDb requested) {
+        var endpoint =
+                DynamoDbEndpoint.open(
+                        new DynamoDbEndpoint.Settings(
+                                configuration.bind(), requested, tls.map(Function.identity())),
+                        node().features().tables().tables(),
+                        node().features().tables().keys(),
+                        world,
+                        meters);
+        tables = Optional.of(endpoint);
+    }
+
+    public BoltServer openBolt(NodeConfiguration.Bolt requested, BoltLimits limits) {
+        BoltServer server =
+                BoltEndpoint.open(
+                        new BoltServer.Settings(
+                                new InetSocketAddress(configuration.bind(), requested.port()),
+                                tls.map(Function.identity()),
+                                limits,
+                                settings.version(),
+                                requested.origins(),
+                                Optional.<Supplier<String>>of(files::readToken)
+                                        .filter(_ -> requested.isAnonymous())),
+                        node(),
+                        restContext,
+                        settings.limits().bodies().memoryMax(),
+                        meters,
+                        world);
+        bolt = Optional.of(server);
+        return server;
+    }
+
+    /** Admits requests to the started node, and registers its metrics. */
+    public void serve() {
+        gateway.open(node().core().locator(), node().cellClient(), meters);
+        restContext.open(node().core(), node().routes(), node().id());
+        node().measure(meters, configuration.data(), world);
+        tracer.ifPresent(traces -> traces.measure(meters));
+    }
+
+    private List<NodeStatus.Check> checks() {
+        var checks = new ArrayList<NodeStatus.Check>();
+        checks.add(
+                restContext.isOpen()
+                        ? NodeStatus.Check.passed("started")
+                        : new NodeStatus.Check("started", false, "the node is starting"));
+        if (configuration.listening().dynamodb().isPresent()) {
+            checks.add(
+                    tables.isPresent()
+                            ? NodeStatus.Check.passed("dynamodb")
+                            : new NodeStatus.Check("dynamodb", false, "the port is not open yet"));
+        }
+        if (!restContext.isOpen()) {
+            PeerDiscovery.check(configuration).ifPresent(checks::add);
+        }
+        node.map(Server::writeCheck).ifPresent(checks::add);
+        node.flatMap(Node::lag).map(Server::clusterCheck).ifPresent(checks::add);
+        return checks;
+    }
+
+    private static NodeStatus.Check writeCheck(Node started) {
+        return started.writeFailure()
+                .map(failure ->
+                        new NodeStatus.Check("writes", false, String.valueOf(failure.getMessage())))
+                .orElseGet(() -> NodeStatus.Check.passed("writes"));
+    }
+
+    private static NodeStatus.Check clusterCheck(Duration lag) {
+        return lag.compareTo(LAG_MAX) <= 0
+                ? NodeStatus.Check.passed("cluster")
+                : new NodeStatus.Check(
+                        "cluster",
+                        false,
+                        "reads wait for %d ms: the node reaches no leader, or is behind; see 'hedgerow cluster status' on another node"
+                                .formatted(lag.toMillis()));
+    }
+
+    /** Returns the node. {@link #start} must have succeeded. */
+    public Node node() {
+        return node.orElseThrow();
+    }
+
+    /** Returns the machine's environment with the configured tracer. */
+    public Environment environment() {
+        return world;
+    }
+
+    public HttpServer http() {
+        return httpServer;
+    }
+
+    public Optional<NodeTls> tls() {
+        return tls;
+    }
+
+    public BrowserSessions sessions() {
+        return restContext.sessions();
+    }
+
+    public PrometheusMeterRegistry meters() {
+        return meters;
+    }
+
+    Optional<BoltServer> bolt() {
+        return bolt;
+    }
+
+    Optional<DynamoDbEndpoint> tables() {
+        return tables;
+    }
+
+    public void closeBolt() {
+        bolt.ifPresent(BoltServer::close);
+        bolt = Optional.empty();
+    }
+
+    /** Closes the ports, and then the node. */
+    @Override
+    public void close() {
+        closeBolt();
+        tls.ifPresent(NodeTls::close);
+        httpServer.close();
+        tables.ifPresent(DynamoDbEndpoint::close);
+        node.ifPresent(Node::close);
+        tracer.ifPresent(OtlpTracer::close);
+    }
+}
