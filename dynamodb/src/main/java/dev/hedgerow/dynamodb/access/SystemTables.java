@@ -102,10 +102,6 @@ public final class SystemTables {
         return List.copyOf(byName.keySet());
     }
 
-    static boolean isOne(TableSchema table) {
-        return table.id() < 0;
-    }
-
     /** The same permission, without writes to system tables. */
     public Permission guarding(Permission permission) {
         if (byName.isEmpty()) {

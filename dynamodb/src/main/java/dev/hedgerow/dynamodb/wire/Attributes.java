@@ -35,11 +35,6 @@ public final class Attributes {
         this.fault = fault;
     }
 
-    /** Valid values. */
-    public static Attributes of(Map<String, Value> values) {
-        return new Attributes(values, ValueLayer.NEWER, null, null);
-    }
-
     /** The names, whether the values are valid or not. */
     public Set<String> names() {
         return Collections.unmodifiableSet(values.keySet());

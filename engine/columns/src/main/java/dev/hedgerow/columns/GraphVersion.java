@@ -172,16 +172,9 @@ public final class GraphVersion {
                 OpenValueMapper.typed(data.nodeProperties(node)));
     }
 
-    /** The values that tell a relationship from parallel ones; empty when there are none. */
-    public List<Object> relationshipKey(long relationship) {
-        return data instanceof TablesGraph typed
-                ? typed.relationshipKey(relationship)
-                : List.of(data.type(relationship), data.relationshipId(relationship));
-    }
-
     /** The type of a relationship, with its pair of ends. */
     public EdgeType edgeType(long relationship) {
-        return schema().edges().get(TablesGraph.place(relationship));
+        return schema().edges().get(TablesGraph.typeOrdinal(relationship));
     }
 
     /** Nodes and relationships. */

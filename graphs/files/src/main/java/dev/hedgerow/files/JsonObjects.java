@@ -5,7 +5,6 @@ import dev.hedgerow.files.text.JsonArraySource;
 import dev.hedgerow.files.text.JsonLinesSource;
 import dev.hedgerow.kernel.Violation;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,15 +20,6 @@ public final class JsonObjects {
     public static final String TYPE = "Row";
 
     private JsonObjects() {}
-
-    /**
-     * Reads a file.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException {@code INPUT_OUTPUT} when it cannot be opened
-     */
-    public static RowSource open(Path file) {
-        return new JsonLinesSource(Input.open(file), JsonObjects::row);
-    }
 
     /** Reads a stream, which the source closes; {@code name} appears in places. */
     public static RowSource of(InputStream stream, String name, OptionalLong bytesTotal) {

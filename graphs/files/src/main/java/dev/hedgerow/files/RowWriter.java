@@ -73,15 +73,6 @@ public final class RowWriter implements AutoCloseable {
         return rows;
     }
 
-    /** Flushes the buffer. */
-    public void flush() {
-        try {
-            generator.flush();
-        } catch (JacksonException e) {
-            throw failed(e);
-        }
-    }
-
     @Override
     public void close() {
         try {

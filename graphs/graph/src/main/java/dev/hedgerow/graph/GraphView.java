@@ -238,18 +238,6 @@ public final class GraphView implements AutoCloseable {
         ranges(type).forEach(range -> each(range, parts, columnSink));
     }
 
-    /** At most {@code limit} edges of a type after the key. */
-    public List<Edge> edges(EdgeType type, Optional<EntityKey.EdgeKey> after, int limit) {
-        Optional<EdgeRef> start = after.map(keys::ref);
-        Iterable<Entry> scan =
-                branchOverlay.scan(
-                        space ->
-                                start.map(ref -> space.edges(type.number()).after(space.edge(ref)))
-                                        .orElse(space.edges(type.number())),
-                        page(limit));
-        return first(mapped(scan, rowMapper::edge), limit);
-    }
-
     /** The outgoing edges of a type. */
     public Iterable<Edge> outgoing(EntityKey.NodeKey node, EdgeType type) {
         NodeRef ref = keys.ref(node);

@@ -13,18 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds routes by method and path. */
 public final class Routes {
-    private final List<HttpRoute> all;
     private final Place root = new Place();
 
     /** Creates the table. Two routes with the same method and path are a bug. */
     public Routes(List<HttpRoute> all) {
-        this.all = List.copyOf(all);
-        this.all.forEach(this::add);
-    }
-
-    /** All routes in the given order. */
-    public List<HttpRoute> all() {
-        return all;
+        all.forEach(this::add);
     }
 
     private void add(HttpRoute route) {

@@ -202,8 +202,4 @@ public final class Tuple implements Comparable<Tuple> {
     private enum CommitStamp {
         HERE
     }
-
-    static boolean isCommitStamp(Object element) {
-        return element == CommitStamp.HERE;
-    }
 }

@@ -28,19 +28,8 @@ public final class Memory {
         return status(pid, "VmRSS:");
     }
 
-    /** Resets {@link #peakMebibytes}. */
-    static void forgetPeak() throws IOException {
-        System.gc();
-        forgetPeak(ProcessHandle.current().pid());
-    }
-
     static void forgetPeak(long pid) throws IOException {
         Files.writeString(Path.of("/proc", Long.toString(pid), "clear_refs"), "5");
-    }
-
-    /** The peak memory of this process since the last reset. */
-    static long peakMebibytes() throws IOException {
-        return peakMebibytes(ProcessHandle.current().pid());
     }
 
     static long peakMebibytes(long pid) throws IOException {

@@ -322,10 +322,6 @@ final class Scheduler implements Executor {
         return nanos;
     }
 
-    long events() {
-        return events;
-    }
-
     long switches() {
         return switches;
     }

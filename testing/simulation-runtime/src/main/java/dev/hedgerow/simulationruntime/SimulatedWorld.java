@@ -100,11 +100,6 @@ public final class SimulatedWorld {
         return Duration.ofNanos(scheduler.nanos());
     }
 
-    /** The number of resumed threads and fired timers. */
-    public long events() {
-        return scheduler.events();
-    }
-
     /** The number of changes from one thread to another. It proves that threads interleave. */
     public long switches() {
         return scheduler.switches();

@@ -40,13 +40,6 @@ public final class IndexKeys {
         origin.parent().ifPresent(parent -> keys.put(Keys.child(parent, operation.id()), PRESENT));
     }
 
-    /** The keys of the operation in the indexes of its tenant. */
-    static SequencedMap<Key, Tuple> ofTenant(Operation operation) {
-        var index = new IndexKeys(operation);
-        index.tenant();
-        return index.keys;
-    }
-
     private void tenant() {
         String tenant = operation.origin().tenant();
         keys.put(Keys.tenant(tenant, operation.id()), PRESENT);

@@ -31,10 +31,6 @@ public final class WorkerPool {
         this.clock = clock;
     }
 
-    Phase phase() {
-        return phase;
-    }
-
     boolean working() {
         return phase == Phase.WORKING;
     }

@@ -77,10 +77,6 @@ abstract class Grammar {
         }
     }
 
-    final ExpressionKind kind() {
-        return expressionKind;
-    }
-
     final void countOperator() {
         // far above the limit, parsing stops: the rest has no influence, and the stack is
         // limited

@@ -59,14 +59,4 @@ public final class ChunkCache {
             }
         }
     }
-
-    /** Approximate bytes of the chunks in memory. */
-    public long bytes() {
-        lock.lock();
-        try {
-            return bytes;
-        } finally {
-            lock.unlock();
-        }
-    }
 }

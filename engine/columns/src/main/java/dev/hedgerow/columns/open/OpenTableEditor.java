@@ -49,11 +49,6 @@ final class OpenTableEditor {
         nextChunk = old.chunks();
     }
 
-    /** The table without the changes. */
-    OpenTable old() {
-        return old;
-    }
-
     /** The changed entities by row. */
     NavigableMap<Integer, OpenEntity> changed() {
         return changed;

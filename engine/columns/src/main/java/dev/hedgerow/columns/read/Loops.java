@@ -24,7 +24,7 @@ final class Loops {
     long of(int type, long node) {
         EdgeTable table = tables.edges().get(type);
         int from = tables.nodeType(table.type().from().name());
-        if (from != TablesGraph.place(node) || !connectsOneType(table)) {
+        if (from != TablesGraph.typeOrdinal(node) || !connectsOneType(table)) {
             return 0;
         }
         int[] rows = nodes.get(type);

@@ -38,7 +38,7 @@ public final class NumericIds {
                         .filter(other -> other != node)
                         .mapToObj(other ->
                                 tables.nodes()
-                                        .get(TablesGraph.place(other))
+                                        .get(TablesGraph.typeOrdinal(other))
                                         .identity(TablesGraph.row(other)))
                         .anyMatch(other ->
                                 hash(tables, other) == hash

@@ -39,7 +39,7 @@ abstract sealed class SelectedEntities implements EntitySet
 
     @Override
     public final boolean contains(long entity) {
-        return selected[TablesGraph.place(entity)];
+        return selected[TablesGraph.typeOrdinal(entity)];
     }
 
     @Override

@@ -45,7 +45,7 @@ final class TableDocuments extends ColumnDocuments {
     /** A row keeps its key, but a new schema can change the id that is made of it. */
     @Override
     public List<Object> sources(long block) {
-        EntityTable table = tables.get(TablesGraph.place(block));
+        EntityTable table = tables.get(TablesGraph.typeOrdinal(block));
         int chunk = TablesGraph.row(block) >>> Chunk.SHIFT;
         var sources =
                 new ArrayList<>(
@@ -61,7 +61,7 @@ final class TableDocuments extends ColumnDocuments {
 
     @Override
     public long[] entities(long block) {
-        Rows rows = tables.get(TablesGraph.place(block)).rows();
+        Rows rows = tables.get(TablesGraph.typeOrdinal(block)).rows();
         int first = TablesGraph.row(block);
         var entities = new long[Math.min(Chunk.ROWS, rows.size() - first)];
         return Arrays.copyOf(
@@ -71,7 +71,9 @@ final class TableDocuments extends ColumnDocuments {
     @Override
     public boolean contains(long entity) {
         return covered.contains(entity)
-                && tables.get(TablesGraph.place(entity)).rows().exists(TablesGraph.row(entity));
+                && tables.get(TablesGraph.typeOrdinal(entity))
+                        .rows()
+                        .exists(TablesGraph.row(entity));
     }
 
     /** Keys of nodes are compared as values, so 9 precedes 10. */
@@ -81,10 +83,10 @@ final class TableDocuments extends ColumnDocuments {
             return super.compare(entity, other);
         }
         int order =
-                tables.get(TablesGraph.place(entity))
+                tables.get(TablesGraph.typeOrdinal(entity))
                         .type()
                         .name()
-                        .compareTo(tables.get(TablesGraph.place(other)).type().name());
+                        .compareTo(tables.get(TablesGraph.typeOrdinal(other)).type().name());
         List<Object> key = graph.key(entity);
         List<Object> otherKey = graph.key(other);
         for (int i = 0; order == 0 && i < key.size(); i++) {

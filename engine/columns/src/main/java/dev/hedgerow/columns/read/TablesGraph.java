@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements the graph interface of the query engine on tables in memory. The number of a node or
- * relationship has the place of its type in the upper 32 bits and its row in the lower ones.
+ * relationship has the ordinal of its type in the upper 32 bits and its row in the lower ones.
  */
 public final class TablesGraph implements GraphData {
     private final GraphTables tables;
@@ -37,7 +37,7 @@ public final class TablesGraph implements GraphData {
     private final List<Set<String>> labels = new ArrayList<>();
     private final List<Set<String>> types = new ArrayList<>();
 
-    /** The {@link #base} of the nodes at both ends, by the place of the relationship's type. */
+    /** The {@link #base} of the nodes at both ends, by the ordinal of the relationship's type. */
     private final long[] sources;
 
     private final long[] targets;
@@ -67,7 +67,8 @@ public final class TablesGraph implements GraphData {
         }
     }
 
-    public static int place(long number) {
+    /** Returns the ordinal of the type of a node or relationship. */
+    public static int typeOrdinal(long number) {
         return (int) (number >>> 32);
     }
 
@@ -129,7 +130,7 @@ public final class TablesGraph implements GraphData {
 
         @Override
         public @Nullable Object get(long entity) {
-            Column column = columns[place(entity)];
+            Column column = columns[typeOrdinal(entity)];
             return column == null ? null : column.get(row(entity));
         }
 
@@ -149,16 +150,16 @@ public final class TablesGraph implements GraphData {
             for (int i = 0; i < count; i++) {
                 differing |= entities[i] ^ entities[0];
             }
-            if (count > 0 && entities[0] != NONE && place(differing) == 0) {
-                return columns[place(entities[0])];
+            if (count > 0 && entities[0] != NONE && typeOrdinal(differing) == 0) {
+                return columns[typeOrdinal(entities[0])];
             }
             int type = -1;
             for (int i = 0; i < count; i++) {
-                if (entities[i] != NONE && place(entities[i]) != type) {
+                if (entities[i] != NONE && typeOrdinal(entities[i]) != type) {
                     if (type >= 0) {
                         return null;
                     }
-                    type = place(entities[i]);
+                    type = typeOrdinal(entities[i]);
                 }
             }
             return type < 0 ? null : columns[type];
@@ -200,16 +201,16 @@ public final class TablesGraph implements GraphData {
     }
 
     private NodeTable node(long number) {
-        return tables.nodes().get(place(number));
+        return tables.nodes().get(typeOrdinal(number));
     }
 
     private EdgeTable edge(long number) {
-        return tables.edges().get(place(number));
+        return tables.edges().get(typeOrdinal(number));
     }
 
     @Override
     public Set<String> labels(long node) {
-        return labels.get(place(node));
+        return labels.get(typeOrdinal(node));
     }
 
     private static Map<String, Object> properties(
@@ -237,12 +238,12 @@ public final class TablesGraph implements GraphData {
 
     @Override
     public long source(long relationship) {
-        return sources[place(relationship)] | edge(relationship).source(row(relationship));
+        return sources[typeOrdinal(relationship)] | edge(relationship).source(row(relationship));
     }
 
     @Override
     public long target(long relationship) {
-        return targets[place(relationship)] | edge(relationship).target(row(relationship));
+        return targets[typeOrdinal(relationship)] | edge(relationship).target(row(relationship));
     }
 
     @Override
@@ -254,11 +255,6 @@ public final class TablesGraph implements GraphData {
     /** The values of a node's key, or its generated id. */
     public List<Object> key(long node) {
         return node(node).key(row(node));
-    }
-
-    /** The values that tell a relationship from parallel ones; empty when there are none. */
-    public List<Object> relationshipKey(long relationship) {
-        return edge(relationship).key(row(relationship));
     }
 
     @Override

@@ -195,7 +195,7 @@ final class EntityWriter implements GraphWriter {
 
     /** The pairs that begin or end at the type of a node; at least one. */
     private List<EdgeType> withEnd(List<EdgeType> pairs, long node, boolean source) {
-        NodeType found = graph.tables().nodes().get(TablesGraph.place(node)).type();
+        NodeType found = graph.tables().nodes().get(TablesGraph.typeOrdinal(node)).type();
         List<EdgeType> matching =
                 pairs.stream().filter(pair -> pair.end(source).number() == found.number()).toList();
         if (matching.isEmpty()) {

@@ -52,7 +52,9 @@ final class PendingChanges {
     private record ValueIndex(int type, String property, NavigableMap<Object, Set<Long>> nodes) {
         void add(long number, PendingEntity node) {
             Object value =
-                    TablesGraph.place(number) == type ? node.properties().get(property) : null;
+                    TablesGraph.typeOrdinal(number) == type
+                            ? node.properties().get(property)
+                            : null;
             if (value != null) {
                 nodes.computeIfAbsent(value, _ -> new LinkedHashSet<>()).add(number);
             }

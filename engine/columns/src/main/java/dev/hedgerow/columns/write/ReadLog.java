@@ -58,18 +58,18 @@ final class ReadLog {
     }
 
     void addNode(long number) {
-        add(nodes, number, base.nodes().get(TablesGraph.place(number)).rows().size());
+        add(nodes, number, base.nodes().get(TablesGraph.typeOrdinal(number)).rows().size());
     }
 
     void addRelationship(long number) {
-        add(relationships, number, base.edges().get(TablesGraph.place(number)).rows().size());
+        add(relationships, number, base.edges().get(TablesGraph.typeOrdinal(number)).rows().size());
     }
 
     /** Entities that the statement created are not in the base version. */
     private static void add(BitSet[] sets, long number, int size) {
         int row = TablesGraph.row(number);
         if (row < size) {
-            sets[TablesGraph.place(number)].set(row);
+            sets[TablesGraph.typeOrdinal(number)].set(row);
         }
     }
 
@@ -89,7 +89,7 @@ final class ReadLog {
     /** The relationships of a node in one direction, by the place of their type. */
     void addNeighbours(int type, boolean isOutgoing, long node) {
         int row = TablesGraph.row(node);
-        if (row < base.nodes().get(TablesGraph.place(node)).rows().size()) {
+        if (row < base.nodes().get(TablesGraph.typeOrdinal(node)).rows().size()) {
             (isOutgoing ? outgoing : incoming)[type].set(row);
         }
     }

@@ -152,7 +152,7 @@ public final class WritableGraph implements WritableTables {
         if (known != null) {
             return known;
         }
-        NodeTable table = tables.nodes().get(TablesGraph.place(number));
+        NodeTable table = tables.nodes().get(TablesGraph.typeOrdinal(number));
         int row = TablesGraph.row(number);
         var stored = PendingEntity.stored(table.identity(row), table.values(row), table, row);
         return table.rows().exists(row) ? stored : stored.withoutRow();
@@ -160,7 +160,7 @@ public final class WritableGraph implements WritableTables {
 
     /** The key of a node that is not deleted. It decodes no other column. */
     EntityKey.NodeKey readableKey(long number) {
-        NodeTable table = tables.nodes().get(TablesGraph.place(number));
+        NodeTable table = tables.nodes().get(TablesGraph.typeOrdinal(number));
         int row = TablesGraph.row(number);
         return pending.node(number) == null && table.rows().exists(row)
                 ? table.identity(row)
@@ -173,7 +173,7 @@ public final class WritableGraph implements WritableTables {
         if (known != null) {
             return known;
         }
-        EdgeTable table = tables.edges().get(TablesGraph.place(number));
+        EdgeTable table = tables.edges().get(TablesGraph.typeOrdinal(number));
         int row = TablesGraph.row(number);
         var stored =
                 PendingEntity.stored(tables.identity(table, row), table.values(row), table, row);
@@ -195,7 +195,7 @@ public final class WritableGraph implements WritableTables {
         int row = TablesGraph.row(number);
         boolean changed =
                 pending.node(number) != null
-                        || !tables.nodes().get(TablesGraph.place(number)).rows().exists(row);
+                        || !tables.nodes().get(TablesGraph.typeOrdinal(number)).rows().exists(row);
         return changed ? readable(node(number)) : null;
     }
 
@@ -205,7 +205,7 @@ public final class WritableGraph implements WritableTables {
         int row = TablesGraph.row(number);
         boolean changed =
                 pending.relationship(number) != null
-                        || !tables.edges().get(TablesGraph.place(number)).rows().exists(row);
+                        || !tables.edges().get(TablesGraph.typeOrdinal(number)).rows().exists(row);
         return changed ? readable(relationship(number)) : null;
     }
 
@@ -285,14 +285,16 @@ public final class WritableGraph implements WritableTables {
         // the locks of a MERGE ask for the ids of its ends, whose values are not needed
         return pending.node(node) == null
                 ? ElementIds.of(
-                        tables.nodes().get(TablesGraph.place(node)).identity(TablesGraph.row(node)))
+                        tables.nodes()
+                                .get(TablesGraph.typeOrdinal(node))
+                                .identity(TablesGraph.row(node)))
                 : ElementIds.of((EntityKey.NodeKey) node(node).key());
     }
 
     @Override
     public String relationshipId(long relationship) {
         return ElementIds.of(
-                tables.edges().get(TablesGraph.place(relationship)).type(),
+                tables.edges().get(TablesGraph.typeOrdinal(relationship)).type(),
                 (EntityKey.EdgeKey) relationship(relationship).key());
     }
 

@@ -45,7 +45,7 @@ final class WritableNodes implements NodeSet {
 
     @Override
     public boolean contains(long node) {
-        return isSelected(TablesGraph.place(node));
+        return isSelected(TablesGraph.typeOrdinal(node));
     }
 
     @Override

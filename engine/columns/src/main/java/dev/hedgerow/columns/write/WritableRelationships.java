@@ -107,7 +107,7 @@ final class WritableRelationships implements RelationshipSet {
 
         private void record(long node) {
             GraphTables tables = graph.tables();
-            int place = TablesGraph.place(node);
+            int place = TablesGraph.typeOrdinal(node);
             for (int i = 0; i < tables.edges().size(); i++) {
                 EdgeTable table = tables.edges().get(i);
                 if (!types.test(Set.of(table.type().declaredName()))) {

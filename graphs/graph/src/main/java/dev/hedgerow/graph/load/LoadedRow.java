@@ -206,10 +206,6 @@ public final class LoadedRow {
         return Arrays.copyOfRange(value, HEAD, HEAD + placeBytes());
     }
 
-    boolean hasKeyOf(LoadedRow other) {
-        return Arrays.equals(key, other.key);
-    }
-
     /** The key in the store. */
     Key stored() {
         return type.stored().with(key, begin(), key.length);
@@ -235,11 +231,6 @@ public final class LoadedRow {
     /** The encoded key of the source node. */
     public byte[] from() {
         return inner(begin());
-    }
-
-    /** The encoded key of the target node. */
-    byte[] to() {
-        return inner(Tuple.end(key, begin()));
     }
 
     private byte[] inner(int begin) {

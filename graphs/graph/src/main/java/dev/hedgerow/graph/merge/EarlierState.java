@@ -36,11 +36,6 @@ final class EarlierState implements AutoCloseable {
         }
     }
 
-    /** The newest commit of the state. */
-    CommitTimestamp commit() {
-        return commit;
-    }
-
     /** The schema to return to. A part of the rows returns alone. */
     int schemaVersion(BranchRecord branch) {
         return part.isPresent() ? branch.schemaVersion() : rows().schemaVersion();

@@ -15,7 +15,6 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store.Snapshot;
 import dev.hedgerow.store.Transaction;
@@ -129,11 +128,6 @@ abstract class MergeInputs implements AutoCloseable {
 
     /** The conflicts with the commits of their sides. */
     abstract List<MergeConflict> complete(List<ConflictRow> conflicts);
-
-    /** The schema of the target branch before the merge. */
-    final Schema targetSchema() {
-        return graphContext.rows(into.schemaVersion()).schema();
-    }
 
     /** The three states, for reads of single rows. */
     final MergeSides states() {

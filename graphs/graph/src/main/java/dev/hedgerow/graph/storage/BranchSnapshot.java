@@ -6,7 +6,6 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** A consistent view of a branch, with open snapshots of the branch and each ancestor. */
 public final class BranchSnapshot implements AutoCloseable {
@@ -103,11 +102,6 @@ public final class BranchSnapshot implements AutoCloseable {
 
     public BranchOverlay layers() {
         return branchOverlay;
-    }
-
-    /** The newest commit in the snapshot; empty before the graph's first commit. */
-    Optional<CommitTimestamp> head() {
-        return branchOverlay.get(BranchKeys::head).map(entry -> entry.tuple().stamp(0));
     }
 
     @Override

@@ -31,10 +31,6 @@ public final class ValueParser {
         return new ValueParser(property);
     }
 
-    Property property() {
-        return property;
-    }
-
     /** See {@link Values#typed}. */
     public Values.Outcome read(@Nullable Object raw, String place) {
         if (raw == null) {

@@ -134,10 +134,6 @@ public record NodeConfiguration(
                 String bind, int port, Optional<DynamoDb> dynamodb, Optional<TlsOptions> tls) {
             this(bind, port, dynamodb, Optional.empty(), tls);
         }
-
-        public ListenAddress(String bind, int port, Optional<DynamoDb> dynamodb) {
-            this(bind, port, dynamodb, Optional.empty());
-        }
     }
 
     /**

@@ -47,20 +47,6 @@ public final class FileDisk extends DiskFaults {
         return new Mount(this);
     }
 
-    /** The content of a file as all processes see it; empty if it does not exist. For checks. */
-    public Optional<byte[]> content(Path path) {
-        return find(path) instanceof Inode.File file
-                ? Optional.of(file.live.clone())
-                : Optional.empty();
-    }
-
-    /** The names in a folder; empty if it does not exist. For checks. */
-    public List<String> names(Path path) {
-        return find(path) instanceof Inode.Folder folder
-                ? List.copyOf(folder.live.keySet())
-                : List.of();
-    }
-
     long freeBytes() {
         return isFull() ? 0 : BYTES / 2;
     }

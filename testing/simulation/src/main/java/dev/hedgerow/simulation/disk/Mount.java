@@ -9,15 +9,11 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
-/**
- * The disk as one machine sees it, over all runs of the machine.
- */
+/** The disk as one machine sees it, over all runs of the machine. */
 public final class Mount extends FileSystem {
     private final FileDisk disk;
     private final MountProvider provider;
-    private Consumer<Path> deleting = _ -> {};
 
     Mount(FileDisk disk) {
         this.disk = disk;
@@ -26,15 +22,6 @@ public final class Mount extends FileSystem {
 
     FileDisk disk() {
         return disk;
-    }
-
-    /** Called before each deletion of a file. An exception from it prevents the deletion. */
-    public void deleting(Consumer<Path> listener) {
-        deleting = listener;
-    }
-
-    void delete(Path path) {
-        deleting.accept(path);
     }
 
     public Path root() {

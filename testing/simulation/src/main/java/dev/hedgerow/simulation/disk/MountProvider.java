@@ -145,9 +145,6 @@ final class MountProvider extends FileSystemProvider {
         if (found instanceof Inode.Folder folder && !folder.live.isEmpty()) {
             throw new DirectoryNotEmptyException(path.toString());
         }
-        if (found instanceof Inode.File) {
-            mount.delete(path);
-        }
         disk.rename(mount, parent(path), Map.of(name(path), Optional.empty()));
     }
 

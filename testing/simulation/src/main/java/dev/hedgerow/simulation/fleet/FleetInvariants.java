@@ -15,15 +15,9 @@ import java.util.TreeMap;
 final class FleetInvariants {
     private final Map<String, Tier> tiers = new TreeMap<>();
     private final TreeMap<CommitTimestamp, RegistrySnapshot> known = new TreeMap<>();
-    private long looks;
 
     FleetInvariants(List<Tier> tiers) {
         tiers.forEach(tier -> this.tiers.put(tier.name(), tier));
-    }
-
-    /** The number of checked timestamps. */
-    long looks() {
-        return looks;
     }
 
     /** Checks the registry after a transaction. */
@@ -35,12 +29,10 @@ final class FleetInvariants {
             check(store, at);
         } catch (HedgerowException e) {
             // The store is down, so there is nothing to check.
-            looks--;
         }
     }
 
     private void check(Store store, CommitTimestamp at) {
-        looks++;
         RegistrySnapshot registrySnapshot = read(store, at);
         checkIndexes(registrySnapshot, at);
         registrySnapshot

@@ -12,16 +12,10 @@ import java.util.Optional;
 final class ReadChecker {
     private final RemoteStore.Network network;
     private final List<InstanceId> instances;
-    private long compared;
 
     ReadChecker(RemoteStore.Network network, List<InstanceId> instances) {
         this.network = network;
         this.instances = instances;
-    }
-
-    /** The number of compared results. */
-    long compared() {
-        return compared;
     }
 
     /** The registry at the timestamp of the last response; empty if the store is down by now. */
@@ -54,7 +48,6 @@ final class ReadChecker {
                                 instance,
                                 truth,
                                 answer);
-                        compared++;
                     });
         }
     }
@@ -70,7 +63,6 @@ final class ReadChecker {
                             "%s was accepted, but the registry has %s",
                             session.me(),
                             row);
-                    compared++;
                 });
     }
 }

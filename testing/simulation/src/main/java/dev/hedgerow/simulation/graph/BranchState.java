@@ -3,7 +3,6 @@ package dev.hedgerow.simulation.graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.Collections;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,10 +38,6 @@ record BranchState(Map<ModelKey, Row> rows) {
     @Nullable Map<String, Object> values(ModelKey modelKey) {
         var row = rows.get(modelKey);
         return row == null ? null : row.values();
-    }
-
-    List<ModelKey> edgesOf(ModelKey node) {
-        return rows.keySet().stream().filter(modelKey -> modelKey.touches(node)).toList();
     }
 
     /** The violated rule of the schema; empty if there is none. */

@@ -42,10 +42,6 @@ record ModelKey(String type, List<String> names) implements Comparable<ModelKey>
         return isEdge() && (source().equals(node) || target().equals(node));
     }
 
-    EntityKey.NodeKey nodeKey() {
-        return EntityKey.NodeKey.of(type, names.getFirst());
-    }
-
     @Override
     public int compareTo(ModelKey other) {
         return ORDER.compare(this, other);

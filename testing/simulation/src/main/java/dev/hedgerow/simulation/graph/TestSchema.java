@@ -40,10 +40,6 @@ final class TestSchema {
 
     private TestSchema() {}
 
-    static boolean isEdge(String type) {
-        return type.equals(KNOWS) || type.equals(MEMBER);
-    }
-
     /** The type of the node at the end of an edge. */
     static String end(String edge, boolean source) {
         return source || edge.equals(KNOWS) ? PERSON : TEAM;
