@@ -6,12 +6,11 @@ from collections.abc import Mapping
 from typing import Any, Literal
 
 from . import models
-from ._display import count_text, html_table, one_line, plain_lines, value_text
+from ._display import count_text, html_table, plain, plain_lines, value_text
 
 
-@one_line
 def violation_str(self: models.Violation) -> str:
-    return f"{self.place}: {self.problem}" + (f" ({self.fix})" if self.fix else "")
+    return plain(f"{self.place}: {self.problem}" + (f" ({self.fix})" if self.fix else ""))
 
 
 def counts_text(counts: Mapping[str, models.Counts]) -> str:
@@ -29,12 +28,11 @@ def counts_text(counts: Mapping[str, models.Counts]) -> str:
     return ", ".join(parts) or "nothing changed"
 
 
-@one_line
 def change_str(self: models.Change) -> str:
     if self.view:
-        return f"{self.op} {self.view.subject}"
+        return plain(f"{self.op} {self.view.subject}")
     row = f"{self.type} {self.key}" if self.type else f"{self.edge} {self.source} → {self.target}"
-    return f"{self.op} {row}"
+    return plain(f"{self.op} {row}")
 
 
 def change_cells(self: models.Change) -> tuple[str, str, str]:
@@ -50,13 +48,12 @@ def _changes_html(head: str, changes: tuple[models.Change, ...], total: int) -> 
     return html_table(("change", "row", "properties"), rows, f"{head}, {count_text(total, 'row')}")
 
 
-@one_line
 def commit_str(self: models.Commit) -> str:
     # A commit of the history can have changed the schema without saying so here.
     is_unknown = self.schema or self.at is not None
     rows = "no row written" if is_unknown and not self.counts else counts_text(self.counts)
     what = "; ".join([f"{self.branch} at {self.commit}: {rows}", *self.schema])
-    return f"preview, {what}" if self.preview else what
+    return plain(f"preview, {what}" if self.preview else what)
 
 
 def commit_repr_html(self: models.Commit) -> str | None:
@@ -70,9 +67,8 @@ def diff_repr(self: models.Diff) -> str:
     return f"Diff({self})"
 
 
-@one_line
 def diff_str(self: models.Diff) -> str:
-    return f"{self.from_} to {self.to}: {counts_text(self.counts)}"
+    return plain(f"{self.from_} to {self.to}: {counts_text(self.counts)}")
 
 
 def diff_repr_html(self: models.Diff) -> str:
@@ -100,21 +96,19 @@ def conflict_set(self: models.Conflict, value: Any) -> models.Resolution:
     return models.Resolution(self.entity, self.property, value=value)
 
 
-@one_line
 def conflict_str(self: models.Conflict) -> str:
     sides = f"ours {value_text(self.ours.value)}, theirs {value_text(self.theirs.value)}"
     what = self.problem or f"{self.entity}: {self.kind}"
-    return f"{what} ({sides}, base {value_text(self.base.value)})"
+    return plain(f"{what} ({sides}, base {value_text(self.base.value)})")
 
 
 def merge_preview_repr(self: models.MergePreview) -> str:
     return f"MergePreview({self})"
 
 
-@one_line
 def merge_preview_str(self: models.MergePreview) -> str:
     conflicts = count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
-    return f"{self.from_} into {self.into}: {counts_text(self.counts)}, {conflicts}"
+    return plain(f"{self.from_} into {self.into}: {counts_text(self.counts)}, {conflicts}")
 
 
 def merge_preview_repr_html(self: models.MergePreview) -> str:

@@ -80,8 +80,8 @@ final class FleetClient {
 
     private void act(Session session) {
         switch (random.nextInt(20)) {
-            case 0, 1, 2, 3, 4, 5, 6 -> readChecker.heartbeat(session);
-            case 7 -> readChecker.volumesOf(session);
+            case 7, 8, 9 -> readChecker.heartbeat(session);
+            case 13 -> readChecker.volumesOf(session);
             default -> {
                 var client =
                         new PlacementClient(
