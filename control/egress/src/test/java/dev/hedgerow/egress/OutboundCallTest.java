@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -167,7 +167,7 @@ final class OutboundCallTest {
 
     @Test
     void queryReleasesItsSlotWhileTheBodyIsLate() throws IOException {
-        var waits = new AtomicInteger();
+        var waits = new Semaphore(0);
         var account =
                 new ResourceAccount() {
                     @Override
@@ -178,20 +178,18 @@ final class OutboundCallTest {
 
                     @Override
                     public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
-                        waits.incrementAndGet();
+                        waits.release();
                         return work.get();
                     }
                 };
         var peer = CompletableFuture.supplyAsync(this::acceptWithHalfAChunk, threads);
         try (var call = new OutboundCall(hosts, account)) {
             assertThat(call.send("GET", url, Map.of(), new byte[0])).isEqualTo(200);
-            int before = waits.get();
+            var _ = waits.drainPermits();
             var _ =
                     threads.submit(() -> {
                         // The second wait shows that a timeout inside a chunk's header is harmless.
-                        while (waits.get() < before + 2) {
-                            Thread.yield();
-                        }
+                        waits.acquire(2);
                         peer.join()
                                 .getOutputStream()
                                 .write("\r\na\r\n0\r\n\r\n".getBytes(US_ASCII));
@@ -199,7 +197,7 @@ final class OutboundCallTest {
                     });
             assertThat(call.body()).hasContent("a");
         } finally {
-            waits.set(Integer.MAX_VALUE);
+            waits.release(2);
             peer.join().close();
         }
     }

@@ -86,7 +86,7 @@ final class PagesTest {
     /**
      * @param java empty if the response has a cursor of its own, and the client no method for it
      */
-    private record Kind(Endpoint<?, ?> endpoint, String command, Optional<Supplier<?>> java) {
+    record Kind(Endpoint<?, ?> endpoint, String command, Optional<Supplier<?>> java) {
         Kind(Endpoint<?, ?> endpoint, String command, Supplier<?> java) {
             this(endpoint, command, Optional.of(java));
         }
