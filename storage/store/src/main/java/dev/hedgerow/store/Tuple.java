@@ -200,8 +200,4 @@ public final class Tuple implements Comparable<Tuple> {
     private enum CommitStamp {
         HERE
     }
-
-    static boolean isCommitStamp(Object element) {
-        return element == CommitStamp.HERE;
-    }
 }

@@ -9,16 +9,11 @@ import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
-/**
- * The disk as one machine sees it, over all runs of the machine. A process of the machine owns its
- * locks.
- */
+/** The disk as one machine sees it, over all runs of the machine. */
 public final class Mount extends FileSystem {
     private final FileDisk disk;
     private final MountProvider provider;
-    private Consumer<Path> deleting = _ -> {};
 
     Mount(FileDisk disk) {
         this.disk = disk;
@@ -29,27 +24,12 @@ public final class Mount extends FileSystem {
         return disk;
     }
 
-    /** Called before each deletion of a file. An exception from it prevents the deletion. */
-    public void deleting(Consumer<Path> listener) {
-        deleting = listener;
-    }
-
-    void delete(Path path) {
-        deleting.accept(path);
-    }
-
     public Path root() {
         return new MountPath(this, Path.of("/"));
     }
 
-    /** The process ends. Its locks are released, and its unsynced writes stay in the page cache. */
-    public void kill() {
-        disk.unlock(this);
-    }
-
     /** The machine loses power. Unsynced writes may be lost. */
     public void crash() {
-        kill();
         disk.crash(this);
     }
 
