@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -145,6 +146,11 @@ public final class QueryStream {
     /** The graph that is read; nodes and relationships in the rows belong to it. */
     public GraphVersion version() {
         return version;
+    }
+
+    /** The commit of {@link #version}. */
+    public CommitTimestamp commit() {
+        return version.commit();
     }
 
     public List<String> columns() {

@@ -198,8 +198,7 @@ public final class CypherResource {
                 Statement statement = transaction.run(query);
                 QueryStream stream = statement.stream();
                 if (stream.answer().isEmpty()) {
-                    return stream(
-                            call, transaction, statement, views.apply(stream.version().commit()));
+                    return stream(call, transaction, statement, views.apply(stream.commit()));
                 }
                 answer = stream.answer().get();
             } else {
@@ -256,7 +255,7 @@ public final class CypherResource {
                                     lines.line(
                                             QueryLine.of(
                                                     views.header(
-                                                            stream.version().commit(),
+                                                            stream.commit(),
                                                             stream.columns(),
                                                             rows)));
                                 } else {

@@ -385,7 +385,7 @@ final class LocalTransaction implements OpenTransaction {
                                                 .of(
                                                         database.graph(),
                                                         database.at(),
-                                                        stream.version().commit())
+                                                        stream.commit())
                                                 .stream()
                                                 .map(Summaries::behind),
                                         stream.warnings().stream()

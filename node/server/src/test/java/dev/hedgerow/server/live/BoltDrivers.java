@@ -13,10 +13,10 @@ import org.neo4j.driver.SimpleQueryRunner;
 import org.neo4j.driver.exceptions.Neo4jException;
 
 /** The instances of Neo4j's driver that a test has opened. */
-final class BoltDrivers implements AutoCloseable {
+public final class BoltDrivers implements AutoCloseable {
     private final List<Driver> open = new ArrayList<>();
 
-    Driver connect(
+    public Driver connect(
             String scheme, int port, String user, String token, Config.ConfigBuilder config) {
         open.add(
                 GraphDatabase.driver(
@@ -26,24 +26,24 @@ final class BoltDrivers implements AutoCloseable {
         return open.getLast();
     }
 
-    Driver connect(int port, String user, String token) {
+    public Driver connect(int port, String user, String token) {
         return connect("bolt", port, user, token, Config.builder());
     }
 
     /** The rows of a statement as text. */
-    static String rows(SimpleQueryRunner runner, String cypher) {
+    public static String rows(SimpleQueryRunner runner, String cypher) {
         return runner.run(cypher).list(row -> row.values()).toString();
     }
 
     /** The same in a transaction of its own, which is not repeated. */
-    static String rows(Driver driver, String cypher) {
+    public static String rows(Driver driver, String cypher) {
         try (var session = driver.session()) {
             return rows(session, cypher);
         }
     }
 
     /** The status code of a failure, without {@code Neo.}. */
-    static String code(ThrowingCallable call) {
+    public static String code(ThrowingCallable call) {
         return catchThrowable(call) instanceof Neo4jException failure
                 ? failure.code().substring("Neo.".length())
                 : "no status code";

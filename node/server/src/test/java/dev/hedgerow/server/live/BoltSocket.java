@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that sends what no driver would. */
-final class BoltSocket implements AutoCloseable {
-    static final int HELLO = 0x01;
-    static final int RESET = 0x0F;
-    static final int RUN = 0x10;
-    static final int BEGIN = 0x11;
-    static final int COMMIT = 0x12;
-    static final int PULL = 0x3F;
-    static final int LOGON = 0x6A;
+public final class BoltSocket implements AutoCloseable {
+    public static final int HELLO = 0x01;
+    public static final int RESET = 0x0F;
+    public static final int RUN = 0x10;
+    public static final int BEGIN = 0x11;
+    public static final int COMMIT = 0x12;
+    public static final int PULL = 0x3F;
+    public static final int LOGON = 0x6A;
 
     private static final Map<Integer, String> RESPONSES =
             Map.of(0x70, "SUCCESS", 0x71, "RECORD", 0x7E, "IGNORED");
@@ -35,7 +35,7 @@ final class BoltSocket implements AutoCloseable {
     private final PackStreamWriter out = new PackStreamWriter(this::raw);
 
     /** Connects without a handshake. */
-    BoltSocket(int port) throws IOException {
+    public BoltSocket(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(20_000);
@@ -43,12 +43,12 @@ final class BoltSocket implements AutoCloseable {
     }
 
     /** Proposes a version, and returns the answer. */
-    int handshake(int version) throws IOException {
+    public int handshake(int version) throws IOException {
         raw(ByteBuffer.allocate(20).putInt(0x6060B017).putInt(version).array());
         return in.readInt();
     }
 
-    static BoltSocket loggedOn(int port, String token) throws IOException {
+    public static BoltSocket loggedOn(int port, String token) throws IOException {
         var client = new BoltSocket(port);
         var _ = client.handshake(0x0405);
         client.send(HELLO, Map.of());
@@ -58,7 +58,7 @@ final class BoltSocket implements AutoCloseable {
     }
 
     /** The server can close the connection at any time, and {@link #answer} reports that. */
-    void raw(byte[] bytes) {
+    public void raw(byte[] bytes) {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException _) {
@@ -66,19 +66,19 @@ final class BoltSocket implements AutoCloseable {
         }
     }
 
-    void send(int tag, Object... fields) {
+    public void send(int tag, Object... fields) {
         out.message(tag, fields);
         out.flush();
     }
 
     /** Sends a statement, and asks for some of its rows; -1 for all. */
-    void run(String cypher, long rows) {
+    public void run(String cypher, long rows) {
         send(RUN, cypher, Map.of(), Map.of());
         send(PULL, Map.of("n", rows));
     }
 
     /** The kind of the next response, the last word of a failure's code, or {@code CLOSED}. */
-    String answer() {
+    public String answer() {
         var message = new ByteArrayOutputStream();
         try {
             for (int size = in.readUnsignedShort();
@@ -103,12 +103,12 @@ final class BoltSocket implements AutoCloseable {
     }
 
     /** Reads the header of a chunk, and returns whether it is a keep-alive chunk. */
-    boolean isKeptAlive() throws IOException {
+    public boolean isKeptAlive() throws IOException {
         return in.readUnsignedShort() == 0;
     }
 
     /** The metadata of the next response, which has one chunk. */
-    @Nullable Object metadata() throws IOException {
+    public @Nullable Object metadata() throws IOException {
         int size;
         do {
             size = in.readUnsignedShort();
@@ -118,7 +118,7 @@ final class BoltSocket implements AutoCloseable {
         return PackStreamReader.read(chunk, _ -> {}).fields().getFirst();
     }
 
-    String answers(int count) {
+    public String answers(int count) {
         return Stream.generate(this::answer).limit(count).collect(Collectors.joining(" "));
     }
 

@@ -11,8 +11,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Map;
 
 /** Requests with the headers and cookies of a browser, and without a token. */
-final class BrowserRequests {
-    static final String SAME_ORIGIN = "same-origin";
+public final class BrowserRequests {
+    public static final String SAME_ORIGIN = "same-origin";
 
     private BrowserRequests() {}
 
@@ -21,7 +21,7 @@ final class BrowserRequests {
      *
      * @param headers names and values by turns
      */
-    static HttpResponse<String> send(
+    public static HttpResponse<String> send(
             LiveServer to, String method, String path, String body, String... headers) {
         var request =
                 HttpRequest.newBuilder(to.url(path)).method(method, BodyPublishers.ofString(body));
@@ -43,25 +43,25 @@ final class BrowserRequests {
      *
      * @param name {@code code} or {@code token}
      */
-    static HttpResponse<String> signIn(
+    public static HttpResponse<String> signIn(
             LiveServer to, String name, String secret, String... headers) {
         String body = LiveServer.JSON.writeValueAsString(Map.of(name, secret));
         return send(to, "POST", "/v1/session", body, headers);
     }
 
     /** The cookie with its attributes. */
-    static String cookie(HttpResponse<String> signedIn) {
+    public static String cookie(HttpResponse<String> signedIn) {
         assertThat(signedIn.statusCode()).as(signedIn.body()).isEqualTo(201);
         return signedIn.headers().firstValue("Set-Cookie").orElseThrow();
     }
 
     /** Name and value of the cookie. */
-    static String pair(HttpResponse<String> signedIn) {
+    public static String pair(HttpResponse<String> signedIn) {
         return cookie(signedIn).split(";", -1)[0];
     }
 
     /** The status of a request that reads. */
-    static int read(LiveServer from, String cookie) {
+    public static int read(LiveServer from, String cookie) {
         return send(from, "GET", "/v1/graphs", "", "Cookie", "a=b; " + cookie).statusCode();
     }
 }

@@ -18,25 +18,25 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A graph that gets a source. */
-final class FedGraph {
+public final class FedGraph {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final LiveServer server;
     private final String name;
 
     /** Creates the graph, unless it exists. */
-    FedGraph(LiveServer server, String name) {
+    public FedGraph(LiveServer server, String name) {
         this.server = server;
         this.name = name;
         server.post("/v1/graphs", Map.of("name", name, "schema", "typed"));
     }
 
-    String path(String rest) {
+    public String path(String rest) {
         return "/v1/graphs/" + name + rest;
     }
 
     /** Writes a file into the graph's directory, and returns that. */
-    String file(String file, String content) {
+    public String file(String file, String content) {
         try {
             Path folder = server.files().resolve(name);
             Files.createDirectories(folder.resolve(file).getParent());
@@ -47,53 +47,53 @@ final class FedGraph {
         }
     }
 
-    LiveServer.Answer tryAdd(Map<String, ?> upstream, String... flags) {
+    public LiveServer.Answer tryAdd(Map<String, ?> upstream, String... flags) {
         var body = new HashMap<String, Object>(Map.of("upstream", upstream, "quietMs", 0));
         Stream.of(flags).forEach(each -> body.put(each, true));
         return server.ask(server.token(), "PUT", path("/source"), body);
     }
 
-    FedGraph add(Map<String, ?> upstream, String... flags) {
+    public FedGraph add(Map<String, ?> upstream, String... flags) {
         ok(tryAdd(upstream, flags));
         await("fresh");
         return this;
     }
 
-    static JsonNode ok(LiveServer.Answer answer) {
+    public static JsonNode ok(LiveServer.Answer answer) {
         assertThat(answer.status()).as(answer.body()).isBetween(200, 299);
         return answer.json();
     }
 
-    JsonNode post(String rest, Map<String, ?> body) {
+    public JsonNode post(String rest, Map<String, ?> body) {
         return ok(server.post(path(rest), body));
     }
 
-    void put(String rest, Map<String, ?> body) {
+    public void put(String rest, Map<String, ?> body) {
         ok(server.ask(server.token(), "PUT", path(rest), body));
     }
 
-    FedGraph act(String action) {
+    public FedGraph act(String action) {
         post("/source", Map.of("action", action));
         return this;
     }
 
-    JsonNode source() {
+    public JsonNode source() {
         return ok(server.get(path("/source")));
     }
 
     /** Waits for a state, and for the end of the operation that has led to it. */
-    JsonNode await(String state) {
+    public JsonNode await(String state) {
         await(() -> source().get("state").asString(), state);
         server.ended(source().get("operation").asString());
         return source();
     }
 
     /** Waits until a failure has paused the source, and returns its message. */
-    String failure() {
+    public String failure() {
         return await("paused").at("/failure/detail").asString();
     }
 
-    <T> void await(Supplier<T> actual, T expected) {
+    public <T> void await(Supplier<T> actual, T expected) {
         Clock clock = server.environment().clock();
         Deadline deadline = clock.deadline(TIMEOUT);
         for (T now = actual.get(); !now.equals(expected); now = actual.get()) {
@@ -104,12 +104,12 @@ final class FedGraph {
         }
     }
 
-    LiveServer.Answer query(String cypher) {
+    public LiveServer.Answer query(String cypher) {
         return server.post(path("/query"), Map.of("cypher", cypher));
     }
 
     /** With {@code |} between the cells. An error is one row. */
-    List<String> rows(String cypher) {
+    public List<String> rows(String cypher) {
         LiveServer.Answer answer = query(cypher);
         return answer.status() != 200
                 ? List.of(answer.body())
@@ -124,21 +124,21 @@ final class FedGraph {
                         .toList();
     }
 
-    void awaitRows(String cypher, String... rows) {
+    public void awaitRows(String cypher, String... rows) {
         await(() -> rows(cypher), List.of(rows));
     }
 
-    String warnings() {
+    public String warnings() {
         return ok(query("RETURN 1")).path("warnings").toString();
     }
 
-    LiveServer.Answer tryEditSchema(String before, String after) {
+    public LiveServer.Answer tryEditSchema(String before, String after) {
         String text = server.get(path("/schema")).text("text");
         assertThat(text).contains(before);
         return server.post(path("/schema/apply"), Map.of("schema", text.replace(before, after)));
     }
 
-    void editSchema(String before, String after) {
+    public void editSchema(String before, String after) {
         assertThat(
                         server.ended(
                                         ok(tryEditSchema(before, after))
@@ -150,7 +150,7 @@ final class FedGraph {
     }
 
     /** Of main, newest first. */
-    List<JsonNode> commits(String messagePrefix) {
+    public List<JsonNode> commits(String messagePrefix) {
         return ok(server.get(path("/commits?limit=1000")))
                 .get("commits")
                 .valueStream()

@@ -30,18 +30,18 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An identity provider that signs whatever a test wants. A system test has a real one. */
-final class ForgedProvider implements AutoCloseable {
-    static final String PUBLIC_URL = "https://graphs.example";
-    static final RSAKey KEY = key();
+public final class ForgedProvider implements AutoCloseable {
+    public static final String PUBLIC_URL = "https://graphs.example";
+    public static final RSAKey KEY = key();
 
     private final HttpServer http =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger ids = new AtomicInteger();
-    volatile String idToken = "";
-    volatile String lastForm = "";
-    volatile Runnable beforeKeys = () -> {};
+    public volatile String idToken = "";
+    public volatile String lastForm = "";
+    public volatile Runnable beforeKeys = () -> {};
 
-    ForgedProvider() throws IOException {
+    public ForgedProvider() throws IOException {
         serve(
                 "/.well-known/openid-configuration",
                 () ->
@@ -75,7 +75,7 @@ final class ForgedProvider implements AutoCloseable {
         http.start();
     }
 
-    static RSAKey key() {
+    public static RSAKey key() {
         try {
             return new RSAKeyGenerator(2048).keyID("k").generate();
         } catch (JOSEException e) {
@@ -83,7 +83,7 @@ final class ForgedProvider implements AutoCloseable {
         }
     }
 
-    void serve(String path, Supplier<Object> body) {
+    public void serve(String path, Supplier<Object> body) {
         http.createContext(
                 path,
                 exchange -> {
@@ -101,12 +101,12 @@ final class ForgedProvider implements AutoCloseable {
                 });
     }
 
-    String issuer() {
+    public String issuer() {
         return "http://127.0.0.1:" + http.getAddress().getPort();
     }
 
     /** A node whose default tenant has this provider. */
-    LiveServer node(Path folder, String... flags) throws IOException {
+    public LiveServer node(Path folder, String... flags) throws IOException {
         LiveServer server =
                 LiveServer.withFlags(
                         folder,
@@ -117,11 +117,11 @@ final class ForgedProvider implements AutoCloseable {
     }
 
     /** Its entry for the setting {@code oidc-hosts}. */
-    String host() {
+    public String host() {
         return issuer().substring("http://".length());
     }
 
-    void register(LiveServer server) {
+    public void register(LiveServer server) {
         Answer set =
                 server.ask(
                         server.token(),
@@ -131,7 +131,7 @@ final class ForgedProvider implements AutoCloseable {
         assertThat(set.status()).as(set.body()).isEqualTo(200);
     }
 
-    JWTClaimsSet.Builder claims(String user, String... groups) {
+    public JWTClaimsSet.Builder claims(String user, String... groups) {
         Instant now = Environment.system().clock().instant();
         return new JWTClaimsSet.Builder()
                 .issuer(issuer())
@@ -145,19 +145,19 @@ final class ForgedProvider implements AutoCloseable {
                 .claim("groups", List.of(groups));
     }
 
-    String jwt(String user, String... groups) {
+    public String jwt(String user, String... groups) {
         return signed(claims(user, groups));
     }
 
-    String ofAgent(String user, String scope, String... groups) {
+    public String ofAgent(String user, String scope, String... groups) {
         return signed(claims(user, groups).audience(PUBLIC_URL + "/mcp").claim("scope", scope));
     }
 
-    static String signed(JWTClaimsSet.Builder claims) {
+    public static String signed(JWTClaimsSet.Builder claims) {
         return signed(claims, KEY);
     }
 
-    static String signed(JWTClaimsSet.Builder claims, RSAKey key) {
+    public static String signed(JWTClaimsSet.Builder claims, RSAKey key) {
         var jwt =
                 new SignedJWT(
                         new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(),

@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A graph with one of everything, and a request to each of its routes. */
-final class GraphTour {
-    static final String SHOP = "/v1/graphs/shop";
+public final class GraphTour {
+    public static final String SHOP = "/v1/graphs/shop";
 
     private final LiveServer server;
     private final String review;
     private final String first;
 
     /** Fills the empty graph of towns 'shop'. */
-    GraphTour(LiveServer server) {
+    public GraphTour(LiveServer server) {
         this.server = server;
         first =
                 ok(LiveFleet.query(
@@ -45,13 +45,13 @@ final class GraphTour {
         ok(server.ask(server.token(), "PUT", SHOP + "/queries/one", Map.of("cypher", "RETURN 2")));
     }
 
-    static Answer ok(Answer answer) {
+    public static Answer ok(Answer answer) {
         assertThat(answer.status()).as(answer.body()).isLessThan(300);
         return answer;
     }
 
     /** Waits for the operation of an answer, and returns its output. */
-    static JsonNode done(LiveServer server, Answer started) {
+    public static JsonNode done(LiveServer server, Answer started) {
         JsonNode ended = server.ended(id(ok(started).json()));
         assertThat(ended.get("state").asString()).as(ended.toString()).isEqualTo("succeeded");
         return ended.path("output");
@@ -63,14 +63,14 @@ final class GraphTour {
                 : started.get("id").asString();
     }
 
-    static void await(LiveServer server, BooleanSupplier condition) {
+    public static void await(LiveServer server, BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             server.environment().clock().sleep(Duration.ofMillis(10));
         }
     }
 
     /** All but those that end the graph, its name or a part of it. */
-    List<HttpRoute> routes() {
+    public List<HttpRoute> routes() {
         return server.routes().stream()
                 .filter(route ->
                         route.path().startsWith("/v1/graphs/{graph}")
@@ -82,7 +82,7 @@ final class GraphTour {
     /**
      * With an idempotency key for each route that writes. Waits for the operations that it starts.
      */
-    Answer ask(HttpRoute route) {
+    public Answer ask(HttpRoute route) {
         String name = route.method() + " " + route.path();
         String path =
                 route.path()
@@ -111,7 +111,7 @@ final class GraphTour {
     }
 
     /** What a graph with this content shows, without its name. */
-    List<String> content(String graph) {
+    public List<String> content(String graph) {
         return Stream.of(
                         "/commits",
                         "/commits?on=other",

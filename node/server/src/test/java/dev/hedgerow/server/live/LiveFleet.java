@@ -12,19 +12,19 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** A control cell and further cells of one node each, in this process. */
-final class LiveFleet implements AutoCloseable {
+public final class LiveFleet implements AutoCloseable {
     private final Path folder;
     private final List<String> flags;
     private final Map<String, LiveServer> running = new LinkedHashMap<>();
 
-    LiveFleet(Path folder, String... cells) throws IOException {
+    public LiveFleet(Path folder, String... cells) throws IOException {
         this(folder, List.of(), cells);
     }
 
     /**
      * @param flags of every node; each further cell is in the zone of its name
      */
-    LiveFleet(Path folder, List<String> flags, String... cells) throws IOException {
+    public LiveFleet(Path folder, List<String> flags, String... cells) throws IOException {
         this.folder = folder;
         this.flags = flags;
         start("control");
@@ -33,7 +33,7 @@ final class LiveFleet implements AutoCloseable {
         }
     }
 
-    void add(String cell, String tier) throws IOException {
+    public void add(String cell, String tier) throws IOException {
         var all = new ArrayList<>(flags);
         all.addAll(
                 control()
@@ -45,36 +45,36 @@ final class LiveFleet implements AutoCloseable {
         running.put(cell, LiveServer.withFlags(folder.resolve(cell), all));
     }
 
-    LiveServer control() {
+    public LiveServer control() {
         return cell("control");
     }
 
-    LiveServer cell(String name) {
+    public LiveServer cell(String name) {
         return Objects.requireNonNull(running.get(name));
     }
 
-    List<LiveServer> all() {
+    public List<LiveServer> all() {
         return List.copyOf(running.values());
     }
 
-    void stop(String cell) {
+    public void stop(String cell) {
         cell(cell).close();
         running.remove(cell);
     }
 
     /** The first start from a backup. */
-    void startRestored(String cell) throws IOException {
+    public void startRestored(String cell) throws IOException {
         var all = new ArrayList<>(flags);
         all.addAll(List.of("--restore-as", "cell"));
         running.put(cell, LiveServer.withFlags(folder.resolve(cell), all));
     }
 
     /** On another port than before. */
-    void start(String cell) throws IOException {
+    public void start(String cell) throws IOException {
         running.put(cell, LiveServer.withFlags(folder.resolve(cell), flags));
     }
 
-    LiveServer.Answer create(String graph, Map<String, String> placement) {
+    public LiveServer.Answer create(String graph, Map<String, String> placement) {
         return control()
                 .post(
                         "/v1/graphs",
@@ -82,7 +82,7 @@ final class LiveFleet implements AutoCloseable {
     }
 
     /** Creates a graph with one town, which has its name. Returns its id. */
-    String create(String graph, String cell) {
+    public String create(String graph, String cell) {
         var made = create(graph, Map.of("cell", cell));
         assertThat(made.status()).as(made.body()).isEqualTo(201);
         var written = query(control(), graph, "CREATE (:Town {code: '%s'})".formatted(graph));
@@ -90,18 +90,18 @@ final class LiveFleet implements AutoCloseable {
         return made.text("id");
     }
 
-    String cellOf(String graph) {
+    public String cellOf(String graph) {
         return control().get("/v1/placements/" + graph.replace("/", "%2F")).text("cell");
     }
 
-    static LiveServer.Answer query(LiveServer node, String graph, String cypher) {
+    public static LiveServer.Answer query(LiveServer node, String graph, String cypher) {
         return node.post(
                 "/v1/graphs/%s/query".formatted(graph.replace("/", "%2F")),
                 Map.of("cypher", cypher));
     }
 
     /** The codes of its towns, or the code of the failure. */
-    static String towns(LiveServer node, String graph) {
+    public static String towns(LiveServer node, String graph) {
         var answer = query(node, graph, "MATCH (t:Town) RETURN t.code ORDER BY t.code");
         return answer.status() != 200
                 ? answer.code()

@@ -45,8 +45,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A node in this process on a free port. The same folder gives the same node again. */
-final class LiveServer implements AutoCloseable {
-    static final JsonMapper JSON = new JsonMapper();
+public final class LiveServer implements AutoCloseable {
+    public static final JsonMapper JSON = new JsonMapper();
 
     static {
         // As bin/hedgerow does. With one carrier for each query slot, long queries starve all other
@@ -55,7 +55,7 @@ final class LiveServer implements AutoCloseable {
                 .setParallelism(Runtime.getRuntime().availableProcessors() + 6);
     }
 
-    static final String TOWNS =
+    public static final String TOWNS =
             """
             node Town {
                 @key(code)
@@ -74,21 +74,21 @@ final class LiveServer implements AutoCloseable {
     private final String token;
     private final List<LiveServer> cells = new ArrayList<>();
 
-    LiveServer(Path folder) throws IOException {
+    public LiveServer(Path folder) throws IOException {
         this(folder, Limits.DEFAULT);
     }
 
-    LiveServer(Path folder, Limits limits) throws IOException {
+    public LiveServer(Path folder, Limits limits) throws IOException {
         this(folder, limits, Quotas.DEFAULT);
     }
 
     /** The only node of a cluster. */
-    static LiveServer inCluster(Path folder) throws IOException {
+    public static LiveServer inCluster(Path folder) throws IOException {
         return new LiveServer(folder, Limits.DEFAULT, Quotas.DEFAULT, IN_CLUSTER);
     }
 
     /** A node that joins the cluster of another one. */
-    static LiveServer joining(Path folder, LiveServer member) throws IOException {
+    public static LiveServer joining(Path folder, LiveServer member) throws IOException {
         String token = member.post("/v1/cluster/tokens", Map.of()).text("token");
         if (!member.node.core().accessTokens().areHere()) {
             Files.writeString(
@@ -104,14 +104,15 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** The only node of a cluster, whose port uses TLS. */
-    static LiveServer withTls(Path folder) throws IOException {
+    public static LiveServer withTls(Path folder) throws IOException {
         return withTls(folder, Optional.empty());
     }
 
     /**
      * @param files a certificate; that of a cluster if empty
      */
-    static LiveServer withTls(Path folder, Optional<CertificateFiles> files) throws IOException {
+    public static LiveServer withTls(Path folder, Optional<CertificateFiles> files)
+            throws IOException {
         var tls = new TlsOptions(files, List.of("node.example"));
         return new LiveServer(
                 folder,
@@ -151,7 +152,7 @@ final class LiveServer implements AutoCloseable {
      * A node that may reach what these flags allow, or with the settings of a cell. Other flags
      * have no effect.
      */
-    static LiveServer withFlags(Path folder, List<String> flags) throws IOException {
+    public static LiveServer withFlags(Path folder, List<String> flags) throws IOException {
         return new LiveServer(
                 folder,
                 Limits.DEFAULT,
@@ -163,7 +164,7 @@ final class LiveServer implements AutoCloseable {
      * Creates a cell, and returns the flags of its first node. The test's requests to it use the
      * token of this one.
      */
-    List<String> invited(Path folder, Map<String, String> cell, String... flags)
+    public List<String> invited(Path folder, Map<String, String> cell, String... flags)
             throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("data")).resolve("token"), token);
         return Stream.concat(
@@ -173,7 +174,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** The only node of a cluster, with flags as in {@link #withFlags}. */
-    static LiveServer inCluster(Path folder, boolean usesTls, List<String> flags)
+    public static LiveServer inCluster(Path folder, boolean usesTls, List<String> flags)
             throws IOException {
         var tls = Optional.of(new TlsOptions(Optional.empty(), List.of())).filter(_ -> usesTls);
         return new LiveServer(
@@ -184,7 +185,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** A node with embedding models, as in its setting. */
-    static LiveServer withModels(Path folder, String... models) throws IOException {
+    public static LiveServer withModels(Path folder, String... models) throws IOException {
         return new LiveServer(
                 folder,
                 Limits.DEFAULT,
@@ -192,7 +193,7 @@ final class LiveServer implements AutoCloseable {
                 new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(models)));
     }
 
-    LiveServer(Path folder, Limits limits, Quotas quotas) throws IOException {
+    public LiveServer(Path folder, Limits limits, Quotas quotas) throws IOException {
         this(folder, limits, quotas, ALONE);
     }
 
@@ -263,65 +264,65 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** A directory that sources and exports may use. */
-    Path files() {
+    public Path files() {
         return data.resolveSibling("allowed");
     }
 
-    List<HttpRoute> routes() {
+    public List<HttpRoute> routes() {
         return server.routes();
     }
 
-    Path data() {
+    public Path data() {
         return data;
     }
 
-    Node node() {
+    public Node node() {
         return node;
     }
 
-    Environment environment() {
+    public Environment environment() {
         return environment;
     }
 
-    BrowserSessions sessions() {
+    public BrowserSessions sessions() {
         return server.sessions();
     }
 
     /** The certificate of its port. */
-    NodeTls tls() {
+    public NodeTls tls() {
         return server.tls().orElseThrow();
     }
 
     /** The administrator's token. */
-    String token() {
+    public String token() {
         return token;
     }
 
     /** Opens the Bolt port, and returns it. */
-    int openBolt(BoltLimits limits) {
+    public int openBolt(BoltLimits limits) {
         return openBolt(limits, false);
     }
 
-    int openBolt(BoltLimits limits, boolean isAnonymous) {
+    public int openBolt(BoltLimits limits, boolean isAnonymous) {
         var requested =
                 new NodeConfiguration.Bolt(0, true, Set.of("https://allowed.example"), isAnonymous);
         return server.openBolt(requested, limits).port();
     }
 
-    void closeBolt() {
+    public void closeBolt() {
         server.closeBolt();
     }
 
-    double counter(String name) {
+    public double counter(String name) {
         return server.meters().get(name).functionCounter().count();
     }
 
-    double gauge(String name) {
+    public double gauge(String name) {
         return server.meters().get(name).gauge().value();
     }
 
     /** Waits until a gauge has a value. */
-    void awaitGauge(String name, int value) {
+    public void awaitGauge(String name, int value) {
         var deadline = environment.clock().deadline(Duration.ofSeconds(30));
         while (gauge(name) != value) {
             if (deadline.passed(environment.clock())) {
@@ -332,36 +333,36 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** The number of running requests. */
-    int running() {
+    public int running() {
         return server.http().running();
     }
 
     /** The response. */
-    record Answer(int status, String type, String body) {
-        JsonNode json() {
+    public record Answer(int status, String type, String body) {
+        public JsonNode json() {
             return JSON.readTree(body);
         }
 
-        String text(String name) {
+        public String text(String name) {
             return json().get(name).asString();
         }
 
-        String code() {
+        public String code() {
             return json().path("code").asString("");
         }
     }
 
     /** Sends a GET as the administrator. */
-    Answer get(String path) {
+    public Answer get(String path) {
         return ask(token, "GET", path, null);
     }
 
-    Answer post(String path, @Nullable Object body) {
+    public Answer post(String path, @Nullable Object body) {
         return ask(token, "POST", path, body);
     }
 
     /** A request with more headers: names and values by turns. */
-    Answer post(String path, Object body, String... headers) {
+    public Answer post(String path, Object body, String... headers) {
         var named = new LinkedHashMap<String, String>();
         for (int i = 0; i < headers.length; i += 2) {
             named.put(headers[i], headers[i + 1]);
@@ -369,15 +370,15 @@ final class LiveServer implements AutoCloseable {
         return ask(token, "POST", path, body, named);
     }
 
-    Answer delete(String path) {
+    public Answer delete(String path) {
         return ask(token, "DELETE", path, null);
     }
 
-    Answer ask(String bearer, String method, String path, @Nullable Object body) {
+    public Answer ask(String bearer, String method, String path, @Nullable Object body) {
         return ask(bearer, method, path, body, Map.of());
     }
 
-    Answer ask(
+    public Answer ask(
             String bearer,
             String method,
             String path,
@@ -398,7 +399,8 @@ final class LiveServer implements AutoCloseable {
     /**
      * Sends the body only after the node has authenticated the request, and something has happened.
      */
-    Answer askLate(String bearer, String method, String path, Object body, Runnable meanwhile) {
+    public Answer askLate(
+            String bearer, String method, String path, Object body, Runnable meanwhile) {
         byte[] bytes =
                 body instanceof String text
                         ? text.getBytes(StandardCharsets.UTF_8)
@@ -440,17 +442,17 @@ final class LiveServer implements AutoCloseable {
         };
     }
 
-    URI url(String path) {
+    public URI url(String path) {
         String scheme = server.tls().isPresent() ? "https" : "http";
         return URI.create(scheme + "://127.0.0.1:" + server.http().port() + path);
     }
 
-    int port() {
+    public int port() {
         return server.http().port();
     }
 
     /** Creates a graph with two towns and a road. Returns its id. */
-    String towns(String name) {
+    public String towns(String name) {
         Answer made = post("/v1/graphs", Map.of("name", name, "schema", TOWNS));
         Answer written =
                 post(
@@ -468,7 +470,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** Waits for the end of an operation and returns it. */
-    JsonNode ended(String operation) {
+    public JsonNode ended(String operation) {
         var deadline = environment.clock().deadline(Duration.ofMinutes(4));
         while (!deadline.passed(environment.clock())) {
             JsonNode seen = get("/v1/operations/" + operation).json();
@@ -482,7 +484,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** Warms the graph. */
-    void warmed(String graph) {
+    public void warmed(String graph) {
         Answer begun = ask(token, "POST", "/v1/graphs/" + graph + "/warm", null);
         JsonNode ended = ended(begun.text("id"));
         if (!ended.get("state").asString().equals("succeeded")) {
@@ -498,7 +500,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** The id of the newest operation of a kind. Background work can be anywhere in the list. */
-    String newest(String kind) {
+    public String newest(String kind) {
         return get("/v1/operations")
                 .json()
                 .get("operations")
@@ -510,12 +512,12 @@ final class LiveServer implements AutoCloseable {
                 .asString();
     }
 
-    String scrape() {
+    public String scrape() {
         return server.meters().scrape();
     }
 
     /** Starts a further cell of this node's fleet, which closes with it. */
-    LiveServer addCell(String name) {
+    public LiveServer addCell(String name) {
         Path folder = data.resolveSibling(name);
         try {
             cells.add(withFlags(folder, invited(folder, Map.of("name", name))));
@@ -526,7 +528,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** Replaces the policy. */
-    void policy(String rules) {
+    public void policy(String rules) {
         Answer applied = ask(token, "POST", "/v1/policy", Map.of("text", rules));
         if (applied.status() != 200) {
             throw new AssertionError(applied.body());
@@ -534,7 +536,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** Calls a tool of MCP. */
-    Answer tool(String bearer, String name, Map<String, ?> arguments) {
+    public Answer tool(String bearer, String name, Map<String, ?> arguments) {
         return ask(
                 bearer,
                 "POST",
@@ -551,7 +553,7 @@ final class LiveServer implements AutoCloseable {
                 Map.of("Accept", "application/json"));
     }
 
-    Answer cypher(String bearer, String graph, String branch, String text) {
+    public Answer cypher(String bearer, String graph, String branch, String text) {
         return ask(
                 bearer,
                 "POST",
@@ -560,7 +562,7 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** The entries of the audit log, as {@code who|action|graph|outcome}. */
-    List<String> audit(String filter) {
+    public List<String> audit(String filter) {
         var all = new ArrayList<String>();
         JsonNode page;
         String cursor = "";

@@ -3,12 +3,12 @@ package dev.hedgerow.server.live;
 import java.util.Set;
 
 /** Routes with special rules among those that are no {@code GET}. */
-final class ReadOnly {
+public final class ReadOnly {
     /**
      * They change no graph; a query only does when its text says so. A node that joins a cluster
      * and a browser that signs in have no access token.
      */
-    static final Set<String> ROUTES =
+    public static final Set<String> ROUTES =
             Set.of(
                     "/v1/graphs/{graph}/query",
                     "/v1/graphs/{graph}/query/check",
@@ -31,7 +31,7 @@ final class ReadOnly {
                     "/v1/sign-in");
 
     /** They need no idempotency key, because a repetition has the same effect. */
-    static final Set<String> REPEATABLE =
+    public static final Set<String> REPEATABLE =
             Set.of(
                     "/v1/graphs/{graph}/lock",
                     "/v1/graphs/{graph}/schedules/{name}",

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 /** A valid body for each route with a body, by {@code METHOD path}. GRAPH stands for the graph. */
-final class Requests {
+public final class Requests {
     /** A node with a token that does not exist. */
-    static final Map<String, String> JOIN =
+    public static final Map<String, String> JOIN =
             Map.of(
                     "token",
                     "none",
@@ -20,16 +20,17 @@ final class Requests {
                     "signature",
                     "");
 
-    static final Map<String, Object> GQ =
+    public static final Map<String, Object> GQ =
             Map.of("text", "query codes() { match { $t: Town } return { $t.code } }", "edition", 2);
 
-    static final Map<String, Object> SCHEDULE = Map.of("action", "warm", "cron", "0 3 29 2 *");
+    public static final Map<String, Object> SCHEDULE =
+            Map.of("action", "warm", "cron", "0 3 29 2 *");
 
     /** Its host is allowed, but nothing listens there. */
-    static final Map<String, Object> WEBHOOK =
+    public static final Map<String, Object> WEBHOOK =
             Map.of("url", "http://127.0.0.1:1", "events", List.of("graph.stale"));
 
-    static final Map<String, Object> BODIES = bodies();
+    public static final Map<String, Object> BODIES = bodies();
 
     private Requests() {}
 
@@ -131,7 +132,7 @@ final class Requests {
         bodies.put("POST /v1/webhooks/{name}/test", "");
     }
 
-    static Map<String, Object> task(String action, String graph) {
+    public static Map<String, Object> task(String action, String graph) {
         return Map.of("tasks", List.of(Map.of("action", action, "graph", graph)));
     }
 

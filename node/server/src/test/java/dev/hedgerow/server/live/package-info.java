@@ -1,4 +1,7 @@
-/** Tests of a complete node in this process, over HTTP. */
+/**
+ * Fixtures that run whole nodes in the process of a test. Each feature has a package below this
+ * one.
+ */
 @NullMarked
 package dev.hedgerow.server.live;
 

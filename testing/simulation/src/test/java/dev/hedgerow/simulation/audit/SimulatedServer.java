@@ -8,7 +8,6 @@ import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.CoreRoutes;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.Form;
 import dev.hedgerow.core.Principal;
@@ -109,12 +108,12 @@ final class SimulatedServer {
                                 new AccessControl.Settings(hosts, Duration.ofDays(400), false)));
         routes =
                 Stream.concat(
-                                CoreRoutes.of(
-                                        core,
-                                        (_, table) -> {
-                                            throw new AssertionError(table);
-                                        },
-                                        _ -> {})
+                                core
+                                        .routes(
+                                                (_, table) -> {
+                                                    throw new AssertionError(table);
+                                                },
+                                                _ -> {})
                                         .stream(),
                                 features.stream().flatMap(each -> each.routes().stream()))
                         .toList();

@@ -1,0 +1,204 @@
+package dev.hedgerow.server.live.access;
+
+import static dev.hedgerow.server.live.BrowserRequests.SAME_ORIGIN;
+import static dev.hedgerow.server.live.BrowserRequests.cookie;
+import static dev.hedgerow.server.live.BrowserRequests.pair;
+import static dev.hedgerow.server.live.BrowserRequests.read;
+import static dev.hedgerow.server.live.BrowserRequests.send;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.server.live.BrowserRequests;
+import dev.hedgerow.server.live.LiveServer;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sessions of browsers, without a browser. */
+@Timeout(300)
+class SessionTest {
+    @TempDir static Path folder;
+    private static LiveServer server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = new LiveServer(folder);
+        server.towns("towns");
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static HttpResponse<String> signIn(String name, String secret, String... headers) {
+        return BrowserRequests.signIn(server, name, secret, headers);
+    }
+
+    @Test
+    void cookieIsOnlyForTheConsoleAndHasNoToken() {
+        String plain = cookie(signIn("token", server.token()));
+        String secure =
+                cookie(
+                        signIn(
+                                "token",
+                                server.token(),
+                                "Origin",
+                                "https://node.example",
+                                "Sec-Fetch-Site",
+                                "same-origin"));
+
+        assertThat(plain)
+                .startsWith("hedgerow-" + server.node().id() + "=hg_")
+                .contains("; HttpOnly", "; SameSite=Strict", "; Max-Age=6047")
+                .doesNotContain("Secure", server.token());
+        assertThat(secure).endsWith("; Secure");
+        assertThat(server.get("/v1/tokens").json().get("tokens").size()).isEqualTo(1);
+    }
+
+    @Test
+    void writeNeedsARequestOfTheSameOrigin() {
+        String cookie = pair(signIn("token", server.token()));
+        String query = "{\"cypher\": \"RETURN 1\"}";
+        String path = "/v1/graphs/towns/query";
+
+        assertThat(read(server, cookie)).isEqualTo(200);
+        for (String origin : List.of("same-site", "cross-site", "none")) {
+            var refused =
+                    send(server, "POST", path, query, "Cookie", cookie, "Sec-Fetch-Site", origin);
+            assertThat(refused.statusCode()).as(origin).isEqualTo(403);
+        }
+        assertThat(send(server, "POST", path, query, "Cookie", cookie).statusCode()).isEqualTo(403);
+        var allowed =
+                send(server, "POST", path, query, "Cookie", cookie, "Sec-Fetch-Site", SAME_ORIGIN);
+        assertThat(allowed.statusCode()).as(allowed.body()).isEqualTo(200);
+        assertThat(signIn("token", server.token(), "Sec-Fetch-Site", "cross-site").statusCode())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void sessionEndsWithSignOutAndOnlyThatOne() {
+        String first = pair(signIn("token", server.token()));
+        String second = pair(signIn("token", server.token()));
+
+        var ended =
+                send(
+                        server,
+                        "DELETE",
+                        "/v1/session",
+                        "",
+                        "Cookie",
+                        first,
+                        "Sec-Fetch-Site",
+                        SAME_ORIGIN);
+
+        assertThat(ended.headers().firstValue("Set-Cookie").orElse("")).contains("Max-Age=0");
+        assertThat(read(server, first)).isEqualTo(401);
+        assertThat(read(server, second)).isEqualTo(200);
+        assertThat(server.get("/v1/graphs").status()).isEqualTo(200);
+    }
+
+    @Test
+    void signOutWithATokenInTheCookieKeepsTheToken() {
+        String name = pair(signIn("token", server.token())).split("=", -1)[0];
+
+        var _ =
+                send(
+                        server,
+                        "DELETE",
+                        "/v1/session",
+                        "",
+                        "Cookie",
+                        name + "=" + server.token(),
+                        "Sec-Fetch-Site",
+                        SAME_ORIGIN);
+
+        assertThat(server.get("/v1/graphs").status()).isEqualTo(200);
+    }
+
+    @Test
+    void revocationOfATokenEndsItsSessions() {
+        var made = server.post("/v1/tokens", Map.of("name", "visitor"));
+        String visitor = pair(signIn("token", made.text("token")));
+        String administrator = pair(signIn("token", server.token()));
+        assertThat(read(server, visitor)).isEqualTo(200);
+
+        server.delete("/v1/tokens/" + made.text("id"));
+
+        assertThat(read(server, visitor)).isEqualTo(401);
+        assertThat(read(server, administrator)).isEqualTo(200);
+        assertThat(signIn("token", made.text("token")).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void sessionCannotBeginAnotherOne() {
+        String secret = pair(signIn("token", server.token())).split("=", -1)[1];
+
+        assertThat(signIn("token", secret).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void codeSignsInOnce() {
+        var administrator = server.node().core().accessTokens().caller(server.token(), "");
+        String code = server.sessions().code(administrator);
+
+        assertThat(read(server, pair(signIn("code", code)))).isEqualTo(200);
+        assertThat(signIn("code", code).body()).contains("The link was used already");
+        assertThat(signIn("code", "").statusCode()).isEqualTo(401);
+        assertThat(send(server, "POST", "/v1/session", "{}").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void oldestSessionOfATokenEndsWhenThereAreTooMany() {
+        String token = server.post("/v1/tokens", Map.of("name", "many")).text("token");
+        String first = pair(signIn("token", token));
+        String second = pair(signIn("token", token));
+        for (int i = 0; i < 99; i++) {
+            var _ = signIn("token", token);
+        }
+
+        assertThat(read(server, first)).isEqualTo(401);
+        assertThat(read(server, second)).isEqualTo(200);
+    }
+
+    @Test
+    void sessionsCountAgainstTheQuotasOfTheirToken() {
+        List<String> sessions =
+                IntStream.range(0, 5).mapToObj(_ -> pair(signIn("token", server.token()))).toList();
+        for (int i = 0; i < sessions.size(); i++) {
+            String file = "/v1/imports/i%d/files/a.csv".formatted(i);
+            assertThat(
+                            send(
+                                            server,
+                                            "PUT",
+                                            file,
+                                            "id\n1\n",
+                                            "Cookie",
+                                            sessions.get(i),
+                                            "Sec-Fetch-Site",
+                                            SAME_ORIGIN)
+                                    .statusCode())
+                    .isEqualTo(200);
+        }
+
+        // a token has four imports, and a further one ends its oldest
+        var oldest =
+                send(
+                        server,
+                        "POST",
+                        "/v1/imports/i0/proposal",
+                        "{}",
+                        "Cookie",
+                        sessions.getFirst(),
+                        "Sec-Fetch-Site",
+                        SAME_ORIGIN);
+        assertThat(oldest.statusCode()).isEqualTo(404);
+    }
+}

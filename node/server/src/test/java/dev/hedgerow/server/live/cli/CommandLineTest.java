@@ -1,0 +1,351 @@
+package dev.hedgerow.server.live.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.cli.Main;
+import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.server.live.LiveServer;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands and options that no page runs, against a real node. */
+@Timeout(120)
+@SystemTier
+final class CommandLineTest {
+    private static final Pattern WORD = Pattern.compile("`([^`]*)`|\\S+");
+
+    @TempDir static Path folder;
+    private static LiveServer server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Files.createDirectory(folder.resolve("lake"));
+        Files.createDirectory(folder.resolve("archive"));
+        server =
+                LiveServer.withFlags(
+                        folder.resolve("node"),
+                        List.of(
+                                "--archive-location",
+                                folder + "/archive",
+                                "--source-locations",
+                                folder + "/lake"));
+        Files.writeString(folder.resolve("towns.pg"), LiveServer.TOWNS);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    /** The output, the errors, and the exit code unless it is 0. */
+    private static String run(List<String> words) {
+        var out = new ByteArrayOutputStream();
+        var terminal = Terminal.plain(out, new PrintStream(out, true, UTF_8));
+        var variables =
+                Map.of(
+                        "HEDGEROW_URL",
+                        "http://127.0.0.1:" + server.port(),
+                        "HEDGEROW_TOKEN",
+                        server.token(),
+                        "HOME",
+                        folder.toString());
+        int code = Main.run(words, terminal, server.environment(), variables);
+        return (code == 0 ? "" : "exit " + code + " ") + out.toString(UTF_8);
+    }
+
+    /**
+     * Each line is a command, with backticks around a word that has spaces, and after {@code =>} a
+     * pattern in its output. Later lines use a named group as {@code %name}.
+     */
+    private static void script(String lines) {
+        var values = new HashMap<>(Map.of("dir", folder.toString()));
+        var wrong = new ArrayList<String>();
+        for (String line : lines.lines().toList()) {
+            String[] parts =
+                    Pattern.compile("%([a-z]+)")
+                            .matcher(line)
+                            .replaceAll(name -> values.getOrDefault(name.group(1), "?"))
+                            .split(" => ", -1);
+            String output =
+                    run(
+                            WORD.matcher(parts[0])
+                                    .results()
+                                    .map(each -> each.group(each.group(1) == null ? 0 : 1))
+                                    .toList());
+            String expected = parts.length > 1 ? parts[1] : "";
+            Matcher found = Pattern.compile(expected, Pattern.DOTALL).matcher(output);
+            if (found.find() && output.startsWith("exit ") == expected.startsWith("exit ")) {
+                found.namedGroups().keySet().forEach(name -> values.put(name, found.group(name)));
+            } else {
+                wrong.add(line + "\n" + output);
+            }
+        }
+        assertThat(wrong).isEmpty();
+    }
+
+    private static String piped(String input, String... words) {
+        InputStream standard = System.in;
+        System.setIn(new ByteArrayInputStream(input.getBytes(UTF_8)));
+        try {
+            return run(List.of(words));
+        } finally {
+            System.setIn(standard);
+        }
+    }
+
+    private static void write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).resolveSibling(""));
+        try (var file = Files.newOutputStream(folder.resolve(name));
+                var out = name.endsWith(".gz") ? new GZIPOutputStream(file) : file) {
+            out.write(text.getBytes(UTF_8));
+        }
+    }
+
+    @Test
+    void shellRunsAScriptUntilAStatementFails() {
+        script("graph create piped");
+        String good =
+                "\ufeff// a; b\nCREATE INDEX FOR (a:A) ON (a.t);\nCREATE (:A {t: 'x; y'}) /* ; */;; // end";
+
+        assertThat(piped(good, "shell", "piped")).doesNotStartWith("exit");
+        assertThat(piped("CREATE (:B)\n;:exit\nCREATE (:Never)", "shell", "piped"))
+                .doesNotStartWith("exit");
+        assertThat(piped("CREATE (:C);\n\nRETURN 1 / 0;\nCREATE (:Never)", "shell", "piped"))
+                .startsWith("exit")
+                .contains("line 3", "Division by zero");
+        assertThat(piped("CREATE (:Never);\n:begin\n", "shell", "piped"))
+                .startsWith("exit")
+                .contains("no command ':begin' (line 2)");
+        assertThat(
+                        piped(
+                                "MATCH (n) WITH n ORDER BY labels(n) RETURN collect(coalesce(n.t, labels(n)[0]))",
+                                "shell",
+                                "piped"))
+                .containsPattern("x; y\\W+B\\W+C")
+                .doesNotContain("Never");
+        assertThat(piped("RETURN 6 * 7", "query", "piped", "-")).contains("42");
+    }
+
+    @Test
+    void importUnpacksFilesAndOffersEveryReference() throws IOException {
+        write("albums.csv.gz", "album_id,title,day\n1,Dawn,01/02/2026\n2,NA,03/02/2026\n");
+        write("employees.jsonl.gz", "{\"employee_id\": 1}\n{\"employee_id\": 2}\n");
+        write("customers.csv", "customer_id,support_rep_id\n7,2\n8,1\n");
+        write("notes.txt", "The hives were calm.\nOlaf comes on Friday.\n");
+        try {
+            script(
+                    """
+                    import packed %dir/notes.txt --yes => exit 5 .*unknown format
+                    graph show packed => exit 3
+                    import packed %dir/albums.csv.gz %dir/employees.jsonl.gz %dir/customers.csv --yes --date-order dmy --null NA --missing skip => support_rep_id=Album or --ref \\S+=Employee
+                    query packed `MATCH (a:Album) RETURN min(a.day), count(a.title)` --format csv => 2026-02-01,1
+                    """);
+        } finally {
+            Files.deleteIfExists(Path.of("packed.pg"));
+        }
+    }
+
+    @Test
+    void commandsOfGraphsWork() throws IOException {
+        write("towns.csv.gz", "code,people\nA,1\nB,2\n");
+        write("rows.jsonl", "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n");
+        write("less.pg", LiveServer.TOWNS.replace("people: I64?", ""));
+        script(
+                """
+                graph create g %dir/towns.pg
+                load g --node Town=%dir/towns.csv.gz --message first --key once => 2 Town
+                mutate g --file %dir/rows.jsonl --message second => (?<second>co_\\w+)
+                update g Town --set people=5 --where code=A --message third => (?<third>co_\\w+)
+                log g --no-fold => third.*second.*first
+                history g Town A --limit 1 => third
+                tag create g v1 --at %second --message tagged
+                tag list g => v1.*%second.*tagged
+                graph fork g@v1 forked
+                query forked `MATCH (t) RETURN t.people ORDER BY t.code` --max-rows 1 --timeout 30 --format csv => ^t.people\\s+1\\s
+                revert g --to v1 --if-head %second => exit \\d
+                revert g --to v1 --if-head %third --message back
+                tag delete g v1
+                graph dump g %dir/g.dump
+                graph load-dump loaded %dir/g.dump
+                graph rename loaded renamed
+                log renamed => back.*third
+                graph retention renamed 30 => 30
+                graph compact renamed
+                graph wake renamed
+                graph warm renamed --no-wait
+                graph delete renamed --yes
+                graph list --deleted => renamed
+                graph undelete renamed --as again => again
+                erase again Town B --yes
+                schema plan again %dir/less.pg --allow-data-loss => people
+                schema apply again %dir/less.pg --allow-data-loss --yes --no-wait => (?<op>op_\\w+)
+                operation watch %op
+                operation show %op => succeeded
+                operation cancel %op => succeeded
+                operation retry %op => exit \\d
+                operation start g warm --runs-after %op => op_
+                operation list --graph g --limit 1 => op_
+                backup create --graph g
+                backup list g => g
+                backup restore --graph g --as restored => restored
+                graph create loose --tier standard
+                query loose `CREATE (:P {id: 1})-[:R]->(:P {id: 2})`
+                query loose `CREATE FULLTEXT INDEX words FOR (p:P) ON EACH [p.text]`
+                query loose `MATCH (p) SET p.text = 'bees'`
+                search loose bees --limit 1 --vector-weight 2 => bees
+                analyze loose pagerank --property weight --branch ranks
+                query loose@ranks `MATCH (p) RETURN count(p.weight)` --format csv => \\n2
+                graph convert loose typed --preview => node P
+                graph convert loose typed
+                query typed `MATCH (:P)-[:R]->(p) RETURN p.id` --format csv => \\n2
+                """);
+    }
+
+    @Test
+    void commandsOfBranchesReviewsAndReleasesWork() throws IOException {
+        write("b.gq", "query add($c: String) { insert Town { code: $c } }");
+        script(
+                """
+                graph create b %dir/towns.pg
+                query b `CREATE (:Town {code: 'A', people: 1})` => (?<first>co_\\w+)
+                branch create b dev --from %first
+                branch create b stage
+                query b@dev `MATCH (t) SET t.people = 2` => (?<two>co_\\w+)
+                query b `MATCH (t) RETURN t.people` --merge dev --format csv => \\n2
+                cherry-pick b %two --preview => people
+                cherry-pick b %two --if-head %first --message picked => at (?<picked>co_\\w+)
+                query b `MATCH (t) SET t.people = 3`
+                revert b %picked => exit 4
+                revert b %picked --preview => people
+                revert b %picked --resolve Town[A].people=theirs --message undone
+                query b `MATCH (t) RETURN t.people` --format csv => \\n1
+                cherry-pick b %two --take theirs
+                merge b dev --into stage --message staged
+                log b@stage => staged
+                check add b small `MATCH (t:Town) WHERE t.people > $max RETURN t.code` --parameter max=9
+                check add b total `MATCH (t:Town) RETURN count(t)` --watch
+                branch create b work
+                query b@work `CREATE (:Town {code: 'B'})` => (?<work>co_\\w+)
+                review open b work --into stage => (?<review>rv_\\w+)
+                review return b %review --message again
+                review close b %review --message no
+                review list b --all => closed
+                review open b work => (?<review>rv_\\w+)
+                review merge b %review --if-from %work --message reviewed
+                review undo b %review
+                stored add b put `CREATE (:Town {code: $code})` --mutation --parameter code=Z
+                stored run b put --defined-at main --message stored --max-rows 1 --timeout 30 --wait
+                stored delete b put
+                query b %dir/b.gq add --edition 2 -p c=Y --message added --max-rows 1 --timeout 30 --wait
+                log b => added.*stored
+                release lock acquire b ann -o json => "token" ?: ?"?(?<lock>[\\w-]+)
+                release lock show b => ann
+                release promote b --commit %first --lock-token %lock --reason old
+                release show b => %first
+                release promote b --lock-token %lock
+                release rollback b --lock-token %lock => %first
+                release follow b --lock-token %lock
+                release lock break b
+                branch protect b stage --allow-self-merge
+                graph create twins
+                branch create twins dev
+                query twins `CREATE CONSTRAINT FOR (p:P) REQUIRE p.k IS UNIQUE`
+                query twins `CREATE (:P {k: 1})`
+                query twins@dev `CREATE (:P {k: 1})`
+                branch unify twins dev --into main --message unified
+                """);
+    }
+
+    @Test
+    void commandsOfTokensTablesSourcesAndTheFleetWork() throws IOException {
+        server.post(
+                "/v1/tables/CreateTable",
+                Map.of(
+                        "TableName",
+                        "things",
+                        "BillingMode",
+                        "PAY_PER_REQUEST",
+                        "KeySchema",
+                        List.of(Map.of("AttributeName", "id", "KeyType", "HASH")),
+                        "AttributeDefinitions",
+                        List.of(Map.of("AttributeName", "id", "AttributeType", "S"))));
+        server.ended(
+                server.get("/v1/operations?table=things").json().at("/operations/0/id").asString());
+        write("lake/hives.csv.gz", "id,frames\n1,10\n");
+        script(
+                """
+                token create robin -o json => "id" ?: ?"(?<token>\\w+)
+                token list => robin
+                token self => administer
+                token revoke %token
+                table key create app -o json => "id" ?: ?"(?<key>\\w+)
+                table key list => app
+                table key revoke %key
+                table put things `{"id": {"S": "a"}, "n": {"N": "1"}}`
+                table describe things => things
+                table scan things --limit 1 --filter `#n = :n` --names `{"#n": "n"}` --values `{":n": {"N": "1"}}` => \\ba\\b
+                source add hives %dir/lake --mode refresh --quiet-seconds 1 --limit-seconds 60 --allow-protected
+                source list => hives
+                source show hives => lake
+                source rebuild hives
+                source migrate hives
+                webhook test none => exit 3
+                queries --cancel none => exit 3
+                backup create --cell
+                fleet tier list
+                tenant create acme
+                tenant list => acme
+                tenant token acme => hg_
+                fleet placement explain some --cell control --tier standard
+                fleet cell list
+                fleet cell graphs control
+                fleet reconcile --apply
+                """);
+    }
+
+    @Test
+    void rulesMergeAndReviewersLeaveOut() {
+        script(
+                """
+                graph create desk
+                rule merge desk main --rows 1 => exit .*protect 'main' first
+                branch protect desk main
+                rule merge desk main --rows 1 --label Fact => 1 rows, 0 deletions; in an hour 100 and 0; only Fact
+                rule lifetime desk agent/ --ttl 7d --delete-on-merge => 7d after the last commit; deleted by its merge
+                rule caption desk Fact text => caption +Fact +text
+                rule caption desk Fact text --off => exit .*either
+                branch create desk agent/a --ttl 1h
+                branch list desk => agent/a .*, or with its merge
+                query desk@agent/a `CREATE (:Fact {text: 'bad', n: 1})-[:ABOUT]->(:Fact {text: 'good'})`
+                review open desk agent/a => (?<rv>rv_\\w+).*It waits for a person. Rows changed by it: 3
+                review show desk %rv => (?<bad>\\w+)  \\+ Fact "bad".*(?<good>\\w{12})  \\+ Fact "good".*--if-from (?<seen>\\w+)
+                review changes desk %rv %bad => \\+ n: 1.*-ABOUT->
+                review changes desk %rv --label ABOUT => \\A[^~]*"bad"
+                review leave-out desk %rv %good --if-from %seen => exit .*-ABOUT->.*--with-dependents
+                review leave-out desk %rv %bad --if-from %seen --reason wrong => Left out 2 rows.*--if-from (?<rest>\\w+)
+                review merge desk %rv --if-from %rest
+                review show desk %rv => left out 2 rows: wrong.*merged by admin as co_.*\\+ Fact "good"
+                rule merge desk main --off => \\ARULE[^\\n]*\\nlifetime
+                graph delete desk --yes
+                """);
+    }
+}

@@ -1,0 +1,566 @@
+package dev.hedgerow.server.live.core;
+
+import static dev.hedgerow.server.live.GraphTour.SHOP;
+import static dev.hedgerow.server.live.GraphTour.done;
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.core.Core;
+import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.server.live.ForgedProvider;
+import dev.hedgerow.server.live.LiveFleet;
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.store.KeyRange;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs the features in random order on one graph in two cells, with the same Cypher for a typed and
+ * an open graph. The model has the people of main, of its release and of each tag.
+ */
+@Timeout(600)
+final class FeatureModelTest {
+    private static final String SCHEMA =
+            "node P { k: String @key  mail: String @unique  name: String  v: I64  text: String? }\nedge Knows: P -> P";
+
+    /** Versions of a row with it are stored as deltas. */
+    private static final String LARGE = "large ".repeat(200);
+
+    private static final String PEOPLE =
+            "MATCH (p:P) RETURN p.k, p.mail, p.name, p.v, COUNT { (p)-[:Knows]->(p) }";
+
+    @TempDir private Path folder;
+    private final long seed = Seeds.next();
+    private final Random random = new Random(seed);
+    private final List<String> story = new ArrayList<>();
+    private final Map<String, Map<String, Person>> tags = new TreeMap<>();
+
+    /** The key for erasures, and then every mail and name, of all who have not been erased. */
+    private final Map<String, List<String>> known = new TreeMap<>();
+
+    private Map<String, Person> main = new TreeMap<>();
+
+    /** The same map as main while readers follow it. */
+    private Map<String, Person> released = main;
+
+    private ForgedProvider provider;
+    private LiveFleet fleet;
+    private LiveServer server;
+    private boolean isOpen;
+    private int serial;
+    private int approvals;
+
+    private record Person(String mail, String name, int v) {}
+
+    @BeforeEach
+    void start() throws IOException {
+        provider = new ForgedProvider();
+        fleet =
+                new LiveFleet(
+                        folder,
+                        List.of(
+                                "--oidc-hosts",
+                                provider.host(),
+                                "--archive-location",
+                                Files.createDirectory(folder.resolve("archive")).toString()),
+                        "east");
+        server = fleet.control();
+        provider.register(server);
+        server.policy(
+                "rules: [{id: a, group: 'oidc:staff', graphs: [shop], actions: [write, approve]}]");
+    }
+
+    @AfterEach
+    void stop() {
+        fleet.close();
+        provider.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void featuresAgreeWithTheModel(boolean open) {
+        isOpen = open;
+        try {
+            create();
+            var steps =
+                    new ArrayList<Runnable>(
+                            List.of(
+                                    this::review,
+                                    this::review,
+                                    this::abandon,
+                                    this::pick,
+                                    this::trim,
+                                    this::approve,
+                                    this::approve,
+                                    this::mergeAutomatically,
+                                    this::expire,
+                                    () -> promote(mention()),
+                                    this::follow,
+                                    () -> tag(mention()),
+                                    this::erase,
+                                    this::erase,
+                                    this::hibernate,
+                                    this::restoreBackup,
+                                    this::move));
+            for (int round = 0; round < Scale.of(10, 1); round++) {
+                Collections.shuffle(steps, random);
+                for (Runnable step : steps) {
+                    write("main", main);
+                    write("main", main);
+                    step.run();
+                    check(SHOP);
+                }
+            }
+            promote(mention());
+            done(server, server.delete(SHOP + "?purge=true"));
+            known.values().forEach(this::assertInNoFile);
+            assertThat(server.audit("&graph=shop"))
+                    .filteredOn(entry -> entry.endsWith("|approve a review|shop|done"))
+                    .hasSize(approvals);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError("seed %d%n%s".formatted(seed, String.join("\n", story)), e);
+        }
+    }
+
+    private void create() {
+        ok(
+                server.post(
+                        "/v1/graphs",
+                        isOpen
+                                ? Map.of("name", "shop")
+                                : Map.of("name", "shop", "schema", SCHEMA)));
+        run("main", "CREATE CONSTRAINT IF NOT EXISTS FOR (p:P) REQUIRE p.mail IS UNIQUE");
+        protect(true);
+        ok(
+                post(
+                        "/rules",
+                        Map.of(
+                                "merges",
+                                Map.of("main", Map.of("rows", 9)),
+                                "lifetimes",
+                                Map.of("old/", Map.of("ttlSeconds", 1)))));
+        protect(false);
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        SHOP + "/queries/positive",
+                        Map.of("kind", "check", "cypher", "MATCH (p:P) WHERE p.v < 0 RETURN p")));
+    }
+
+    private Answer post(String path, Map<String, ?> body) {
+        story.add(path + " " + body);
+        return server.post(SHOP + path, body);
+    }
+
+    private JsonNode run(String branch, String cypher) {
+        return ok(post("/query", Map.of("at", branch, "cypher", cypher))).json();
+    }
+
+    /** Incompressible, so that a search of the files finds it. */
+    private String word() {
+        return "w" + Long.toUnsignedString(random.nextLong() | Long.MIN_VALUE, 36);
+    }
+
+    private <T> T oneOf(Map<T, ?> map) {
+        return List.copyOf(map.keySet()).get(random.nextInt(map.size()));
+    }
+
+    /** A free text that names somebody, perhaps by a former name. */
+    private String mention() {
+        List<String> words = known.get(oneOf(known));
+        return "about " + Objects.requireNonNull(words).get(random.nextInt(1, words.size()));
+    }
+
+    /** Creates, renames, counts or deletes a person. Returns the commit. */
+    private String write(String branch, Map<String, Person> people) {
+        int choice = people.size() < 3 ? 0 : random.nextInt(5);
+        String k = choice < 2 ? "p" + serial++ : oneOf(people);
+        var next = new Person(word(), word(), serial++);
+        String match = "MATCH (p:P {k: '%s'}) ".formatted(k);
+        if (choice == 4) {
+            people.remove(k);
+            return run(branch, match + "DETACH DELETE p").get("commit").asString();
+        }
+        String values =
+                "{k: '%s', mail: '%s', name: '%s', v: %d, text: '%s'}"
+                        .formatted(k, next.mail(), next.name(), next.v(), LARGE);
+        String change =
+                (choice < 2
+                        ? "MERGE (p:P %s) MERGE (p)-[:Knows]->(p)".formatted(values)
+                        : match + "SET p += " + values);
+        JsonNode written =
+                run(
+                        branch,
+                        switch (random.nextInt(3)) {
+                            case 0 ->
+                                    "CALL apoc.cypher.doIt(\"%s RETURN p\", {}) YIELD value RETURN elementId(value.p)"
+                                            .formatted(change);
+                            case 1 ->
+                                    "CALL apoc.periodic.iterate('RETURN 1 AS i', \"%s\", {}) YIELD failedBatches WHERE failedBatches = 0 %s RETURN elementId(p)"
+                                            .formatted(change, match);
+                            default -> change + " RETURN elementId(p)";
+                        });
+        String key = isOpen ? written.at("/rows/0/0").asString() : k;
+        known.computeIfAbsent(k, _ -> new ArrayList<>(List.of(key)))
+                .addAll(List.of(next.mail(), next.name()));
+        people.put(k, next);
+        return written.get("commit").asString();
+    }
+
+    /** Both branches write, and the review is merged unless it fails the check. */
+    private void review() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var base = new TreeMap<>(main);
+        var theirs = new TreeMap<>(main);
+        Set<String> earlier = words();
+        write(branch, theirs);
+        write(branch, theirs);
+        Set<String> unmerged = words();
+        unmerged.removeAll(earlier);
+        write("main", main);
+        var changed = new TreeSet<>(base.keySet());
+        changed.addAll(theirs.keySet());
+        changed.removeIf(k -> Objects.equals(base.get(k), theirs.get(k)));
+        boolean conflicts =
+                changed.stream()
+                        .anyMatch(k ->
+                                !Objects.equals(main.get(k), base.get(k))
+                                        && !Objects.equals(main.get(k), theirs.get(k)));
+        boolean fails = random.nextInt(4) == 0;
+        run(branch, "CREATE (:P {k: 'x', mail: 'x', name: 'x', v: -1})");
+        if (!fails) {
+            run(branch, "MATCH (p:P {k: 'x'}) DELETE p");
+        }
+        String review = ok(post("/reviews", Map.of("from", branch, "title", mention()))).text("id");
+        Answer merged = post("/reviews/" + review + "/merge", Map.of());
+        if (conflicts || fails) {
+            assertThat(merged.code()).isEqualTo(conflicts ? "merge_conflict" : "check_failed");
+        } else {
+            ok(merged);
+            changed.forEach(k -> main.compute(k, (_, _) -> theirs.get(k)));
+        }
+        ok(server.delete(SHOP + "/branches/" + branch));
+        if (conflicts || fails) {
+            forget(unmerged);
+            return;
+        }
+        String changes = SHOP + "/reviews/" + review + "/changes";
+        String before = ok(server.get(changes)).body();
+        done(server, post("/compact", Map.of()));
+        assertThat(ok(server.get(changes)).body()).isEqualTo(before);
+    }
+
+    private Set<String> words() {
+        return known.values().stream()
+                .flatMap(List::stream)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /**
+     * An erasure finds the names of a person in stored versions, which a deleted branch gives up.
+     */
+    private void forget(Set<String> words) {
+        known.values().forEach(each -> each.subList(1, each.size()).removeAll(words));
+        known.values().removeIf(each -> each.size() == 1);
+    }
+
+    /**
+     * One branch is merged and another is not. Both are deleted, and their garbage is left to some
+     * other feature. Then the review is undone.
+     */
+    private void abandon() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var added = new TreeMap<String, Person>();
+        write(branch, added);
+        String review = "/reviews/" + ok(post("/reviews", Map.of("from", branch))).text("id");
+        ok(post(review + "/merge", Map.of()));
+        main.putAll(added);
+        ok(post("/branches", Map.of("name", branch + "-trial")));
+        String word = word();
+        for (String each : List.of(branch, branch + "-trial")) {
+            run(each, "CREATE (:P {k: 'x', mail: 'x', name: '%s', v: 1})".formatted(word));
+            ok(server.delete(SHOP + "/branches/" + each));
+        }
+        List.<Runnable>of(
+                        this::move,
+                        this::hibernate,
+                        this::restoreBackup,
+                        () -> done(server, post("/compact", Map.of())))
+                .get(random.nextInt(4))
+                .run();
+        check(SHOP);
+        String undo = ok(post(review + "/undo", Map.of())).text("id");
+        ok(post("/reviews/" + undo + "/merge", Map.of()));
+        main.keySet().removeAll(added.keySet());
+        done(server, post("/compact", Map.of()));
+        Core core =
+                (fleet.cellOf("shop").equals("east") ? fleet.cell("east") : server).node().core();
+        KeyRange keys = core.graphs().find("default", "shop").orElseThrow().keys();
+        assertThat(core.store().versions().scan(keys, CommitTimestamp.MAX))
+                .noneMatch(each ->
+                        new String(each.value().orElse(new byte[0]), StandardCharsets.ISO_8859_1)
+                                .contains(word));
+    }
+
+    /** One of two new people is left out. The review quotes them, so an erasure has to reach it. */
+    private void trim() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch, "lifetime", Map.of("deleteOnMerge", true))));
+        write(branch, new TreeMap<>());
+        String review = "/reviews/" + ok(post("/reviews", Map.of("from", branch))).text("id");
+        String first =
+                ok(server.get(SHOP + review + "/groups")).json().at("/groups/0/id").asString();
+        var added = new TreeMap<String, Person>();
+        String seen = write(branch, added);
+        String rest =
+                ok(post(
+                                review + "/leave-out",
+                                Map.of("ids", List.of(first), "ifFrom", seen, "reason", mention())))
+                        .text("commit");
+        ok(post(review + "/merge", Map.of("ifFrom", rest)));
+        main.putAll(added);
+        assertThat(branches()).doesNotContain('"' + branch + '"');
+    }
+
+    /** An approval outlasts what other features do, but neither its user nor a new commit. */
+    private void approve() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var added = new TreeMap<String, Person>();
+        write(branch, added);
+        if (random.nextBoolean()) {
+            ok(post("/branches", Map.of("name", branch + "-stacked", "from", branch)));
+            branch += "-stacked";
+        }
+        String review =
+                "/reviews/"
+                        + ok(post("/reviews", Map.of("from", branch, "title", mention())))
+                                .text("id");
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        SHOP + "/branches/main",
+                        Map.of("protected", true, "approvals", 1)));
+        String user = "user" + serial++;
+        ok(server.ask(provider.jwt(user, "staff"), "POST", SHOP + review + "/approve", Map.of()));
+        approvals++;
+        int choice = random.nextInt(5);
+        switch (choice) {
+            case 0 -> write(branch, added);
+            case 1 -> ok(server.delete("/v1/users/" + user));
+            case 2 -> move();
+            case 3 -> hibernate();
+            default -> restoreBackup();
+        }
+        String head = ok(server.get(SHOP + review)).json().at("/effect/fromCommit").asString();
+        Answer merged =
+                server.ask(
+                        provider.jwt("mia", "staff"),
+                        "POST",
+                        SHOP + review + "/merge",
+                        Map.of("ifFrom", head));
+        if (choice < 2) {
+            assertThat(merged.body()).contains("has 0 of the 1");
+            merged = post(review + "/merge", Map.of("ifFrom", head, "reason", mention()));
+        }
+        ok(merged);
+        main.putAll(added);
+        protect(false);
+    }
+
+    private String branches() {
+        return ok(server.get(SHOP + "/branches?limit=1000")).body();
+    }
+
+    /** The rule was set at the beginning, and takes no deletion. */
+    private void mergeAutomatically() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var theirs = new TreeMap<>(main);
+        write(branch, theirs);
+        protect(true);
+        boolean isMerged =
+                ok(post("/reviews", Map.of("from", branch, "title", mention())))
+                        .text("state")
+                        .equals("merged");
+        protect(false);
+        assertThat(isMerged).isEqualTo(theirs.size() >= main.size());
+        if (isMerged) {
+            main.putAll(theirs);
+        }
+    }
+
+    private void protect(boolean is) {
+        ok(server.ask(server.token(), "PUT", SHOP + "/branches/main", Map.of("protected", is)));
+    }
+
+    /** A branch expires with its commit, except while the graph hibernates. */
+    private void expire() {
+        String branch = "old/" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        ok(
+                post(
+                        "/query",
+                        Map.of(
+                                "at",
+                                branch,
+                                "cypher",
+                                "CREATE (:P {k: 'x', mail: 'x', name: 'x', v: 1})")));
+        boolean sleeps = random.nextInt(3) == 0;
+        if (sleeps) {
+            hibernate();
+        }
+        story.add("expire");
+        var request =
+                Map.of("tasks", List.of(Map.of("action", "expire-branches", "graph", "shop")));
+        do {
+            server.ended(
+                    ok(server.post("/v1/operations", request))
+                            .json()
+                            .at("/operations/0/id")
+                            .asString());
+            assertThat(ok(server.get(SHOP)).json().get("hibernated").asBoolean()).isEqualTo(sleeps);
+            sleeps = false;
+        } while (branches().contains('"' + branch + '"'));
+        assertThat(ok(server.get(SHOP + "/schedules")).body()).contains("expire-branches");
+    }
+
+    /** Picks a commit of another branch, and perhaps reverts that. */
+    private void pick() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var theirs = new TreeMap<>(main);
+        String picked =
+                ok(post("/cherry-pick", Map.of("commit", write(branch, theirs)))).text("commit");
+        if (random.nextBoolean()) {
+            ok(post("/revert", Map.of("commit", picked)));
+        } else {
+            main.clear();
+            main.putAll(theirs);
+        }
+    }
+
+    private void promote(String reason) {
+        ok(post("/release", Map.of("action", "promote", "reason", reason)));
+        released = new TreeMap<>(main);
+    }
+
+    private void follow() {
+        ok(post("/release", Map.of("action", "follow")));
+        released = main;
+    }
+
+    private void tag(String message) {
+        String name = "t" + serial++;
+        ok(post("/tags", Map.of("name", name, "at", head(SHOP), "message", message)));
+        tags.put(name, new TreeMap<>(main));
+    }
+
+    private void erase() {
+        String k = oneOf(known);
+        List<String> words = Objects.requireNonNull(known.remove(k));
+        tag("about " + words.get(1));
+        promote("about " + words.get(2));
+        if (random.nextBoolean() && main.remove(k) != null) {
+            run("main", "MATCH (p:P {k: '%s'}) DETACH DELETE p".formatted(k));
+        }
+        String lock = ok(post("/lock", Map.of("holder", "job of " + words.get(1)))).text("token");
+        ok(
+                server.ask(
+                        server.token(),
+                        "DELETE",
+                        SHOP + "/lock",
+                        null,
+                        Map.of("X-Materialization-Lock-Token", lock)));
+        done(
+                server,
+                post(
+                        "/erase",
+                        Map.of("type", isOpen ? "Node" : "P", "key", List.of(words.getFirst()))));
+        main.remove(k);
+        released.remove(k);
+        tags.values().forEach(people -> people.remove(k));
+        assertInNoFile(words);
+    }
+
+    /** Backups are in the report of an erasure, and keep what they have. */
+    private void assertInNoFile(List<String> words) {
+        for (String cell : List.of("control", "east")) {
+            for (String word : words.subList(1, words.size())) {
+                assertThat(FileSearch.filesWith(folder.resolve(cell).resolve("data"), word))
+                        .as(word)
+                        .isEmpty();
+            }
+        }
+    }
+
+    private void hibernate() {
+        done(server, post("/hibernate", Map.of()));
+    }
+
+    private void move() {
+        story.add("move");
+        String to = fleet.cellOf("shop").equals("east") ? "control" : "east";
+        done(server, server.post("/v1/moves", Map.of("graph", "shop", "to", to)));
+    }
+
+    private void restoreBackup() {
+        done(server, post("/backup", Map.of()));
+        ok(server.post("/v1/restores", Map.of("graph", "shop", "name", "copy")));
+        check("/v1/graphs/copy");
+        done(server, server.delete("/v1/graphs/copy?purge=true"));
+    }
+
+    private String head(String graph) {
+        return ok(server.get(graph + "/commits?limit=1")).json().at("/commits/0/commit").asString();
+    }
+
+    private void check(String graph) {
+        check(graph, head(graph), main);
+        check(graph, "main", released);
+        tags.forEach((name, people) -> check(graph, name, people));
+    }
+
+    private void check(String graph, String at, Map<String, Person> people) {
+        JsonNode rows =
+                ok(server.post(graph + "/query", Map.of("at", at, "cypher", PEOPLE)))
+                        .json()
+                        .get("rows");
+        var found = new TreeMap<String, Person>();
+        for (JsonNode row : rows) {
+            found.put(
+                    row.get(0).asString(),
+                    new Person(row.get(1).asString(), row.get(2).asString(), row.get(3).asInt()));
+            assertThat(row.get(4).asInt()).as("edges of %s", row).isOne();
+        }
+        assertThat(found).as("%s at %s", graph, at).isEqualTo(people).hasSize(rows.size());
+    }
+}

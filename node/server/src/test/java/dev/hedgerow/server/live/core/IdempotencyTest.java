@@ -1,0 +1,731 @@
+package dev.hedgerow.server.live.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.machines.Provider;
+import dev.hedgerow.server.live.FedGraph;
+import dev.hedgerow.server.live.ForgedProvider;
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.ReadOnly;
+import dev.hedgerow.server.live.Requests;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Every write with an idempotency key happens once, and a repetition gets the same response. */
+@Timeout(300)
+@SystemTier
+class IdempotencyTest {
+    /** They need a user and a provider, and so have a test of their own. */
+    private static final List<String> OF_USERS =
+            List.of(
+                    "POST /v1/graphs/{graph}/reviews/{review}/approve",
+                    "POST /v1/users",
+                    "PUT /v1/users/{user}",
+                    "DELETE /v1/users/{user}",
+                    "PUT /v1/tenants/{tenant}/oidc",
+                    "POST /v1/policy",
+                    "DELETE /v1/tenants/{tenant}/oidc");
+
+    @TempDir Path folder;
+    private LiveServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server =
+                LiveServer.withFlags(
+                        folder, List.of("--provider", "local:" + folder.resolve("pool")));
+        server.towns("towns");
+        server.post("/v1/graphs/towns/branches", Map.of("name", "old"));
+        server.post("/v1/graphs/towns/branches", Map.of("name", "new"));
+        var row = Map.of("type", "Town", "data", Map.of("code", "N"));
+        server.post("/v1/graphs/towns/mutate", Map.of("on", "new", "ops", List.of(row)));
+        server.warmed("towns");
+        server.warmed("towns");
+        server.post("/v1/graphs/towns/release", Map.of("action", "promote"));
+        server.post("/v1/graphs/towns/mutate", ops("O"));
+        server.post("/v1/graphs/towns/release", Map.of("action", "promote"));
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    /**
+     * A write, and a different one with the same key, which must be refused.
+     *
+     * @param otherBody of the other write; it has the same path, or {@code otherPath}
+     */
+    private record Write(
+            String path, @Nullable Object body, String otherPath, @Nullable Object otherBody) {}
+
+    /** The writes in order: later ones delete objects that earlier ones need. */
+    private Map<String, Write> writes() {
+        Map<String, Write> writes = new LinkedHashMap<>();
+        String towns = "/v1/graphs/towns";
+        String graph = "POST /v1/graphs/{graph}";
+        put(
+                writes,
+                "POST /v1/graphs",
+                "/v1/graphs",
+                Map.of("name", "made", "schema", LiveServer.TOWNS),
+                Map.of("name", "other", "schema", LiveServer.TOWNS));
+        put(writes, graph + "/mutate", towns + "/mutate", ops("P"), ops("Q"));
+        put(writes, graph + "/load", towns + "/load", line("R"), line("S"));
+        put(
+                writes,
+                graph + "/branches",
+                towns + "/branches",
+                Map.of("name", "made"),
+                Map.of("name", "other"));
+        put(
+                writes,
+                graph + "/merge",
+                towns + "/merge",
+                Map.of("from", "new"),
+                Map.of("from", "old"));
+        duplicates(writes, graph);
+        reviews(writes, graph, towns);
+        restore(writes, graph, towns);
+        history(writes, graph, towns);
+        schema(writes, graph, towns);
+        storage(writes, graph);
+
+        put(
+                writes,
+                "POST /v1/backup",
+                "/v1/backup",
+                Map.of("folder", folder.resolve("one").toString()),
+                Map.of("folder", folder.resolve("other").toString()));
+        tokens(writes);
+        automation(writes);
+        sources(writes);
+        volumes(writes);
+
+        tables(writes);
+        server.towns("spare");
+        writes.put(graph + "/warm", new Write(towns + "/warm", "", "/v1/graphs/spare/warm", ""));
+        put(
+                writes,
+                graph + "/release",
+                towns + "/release",
+                Map.of("action", "rollback"),
+                Map.of("action", "follow"));
+        List<String> operations =
+                server.get("/v1/operations")
+                        .json()
+                        .get("operations")
+                        .valueStream()
+                        .map(each -> each.get("id").asString())
+                        .toList();
+        writes.put(
+                "POST /v1/operations/{operation}/cancel",
+                new Write(cancel(operations.get(0)), "", cancel(operations.get(1)), ""));
+        writes.put(
+                "POST /v1/operations/{operation}/retry",
+                new Write(failed() + "/retry", "", failed() + "/retry", ""));
+        branches(writes, towns);
+        put(
+                writes,
+                graph + "/rename",
+                towns + "/rename",
+                Map.of("name", "cities"),
+                Map.of("name", "villages"));
+        writes.put(
+                "DELETE /v1/graphs/{graph}",
+                new Write("/v1/graphs/cities", null, "/v1/graphs/spare", null));
+        transfers(writes, graph);
+        return writes;
+    }
+
+    private static void branches(Map<String, Write> writes, String towns) {
+        put(
+                writes,
+                "PUT /v1/graphs/{graph}/branches/{branch}",
+                towns + "/branches/old",
+                Map.of("protected", true),
+                Map.of("protected", false));
+        writes.put(
+                "DELETE /v1/graphs/{graph}/branches/{branch}",
+                new Write(towns + "/branches/old", null, towns + "/branches/made", null));
+    }
+
+    private void automation(Map<String, Write> writes) {
+        put(
+                writes,
+                "POST /v1/operations",
+                "/v1/operations",
+                Requests.task("warm", "towns"),
+                Requests.task("compact", "towns"));
+        server.ask(server.token(), "PUT", "/v1/webhooks/one", Requests.WEBHOOK);
+        writes.put(
+                "POST /v1/webhooks/{name}/test",
+                new Write("/v1/webhooks/one/test", "", "/v1/webhooks/other/test", ""));
+    }
+
+    private void sources(Map<String, Write> writes) {
+        var fed = new FedGraph(server, "fed");
+        Map<String, ?> upstream = Map.of("address", fed.file("items.csv", "id\n1\n"));
+        String route = " /v1/graphs/{graph}/source";
+        put(
+                writes,
+                "PUT" + route,
+                fed.path("/source"),
+                Map.of("upstream", upstream),
+                Map.of("upstream", upstream, "quietMs", 1));
+        put(
+                writes,
+                "POST" + route,
+                fed.path("/source"),
+                Map.of("action", "pause"),
+                Map.of("action", "resume"));
+        writes.put(
+                "DELETE" + route,
+                new Write(fed.path("/source"), null, "/v1/graphs/towns/source", null));
+    }
+
+    private static void fleet(Map<String, Write> writes) {
+        put(writes, "POST /v1/cells", "/v1/cells", Map.of("name", "made"), Map.of("name", "other"));
+        for (String action : List.of("/cordon", "/uncordon")) {
+            writes.put(
+                    "POST /v1/cells/{cell}" + action,
+                    new Write("/v1/cells/control" + action, "", "/v1/cells/other" + action, ""));
+        }
+        put(
+                writes,
+                "POST /v1/cells/{cell}/maintain",
+                "/v1/cells/control/maintain",
+                Map.of("seconds", 600),
+                Map.of("seconds", 0));
+        writes.put(
+                "DELETE /v1/cells/{cell}",
+                new Write("/v1/cells/made", null, "/v1/cells/other", null));
+        put(
+                writes,
+                "PUT /v1/tiers/{tier}",
+                "/v1/tiers/small",
+                Map.of("slots", 1),
+                Map.of("slots", 2));
+        put(
+                writes,
+                "POST /v1/tenants",
+                "/v1/tenants",
+                Map.of("name", "made"),
+                Map.of("name", "other"));
+        writes.put(
+                "POST /v1/tenants/{tenant}/tokens",
+                new Write("/v1/tenants/made/tokens", "", "/v1/tenants/default/tokens", ""));
+    }
+
+    private void tokens(Map<String, Write> writes) {
+        fleet(writes);
+        put(
+                writes,
+                "POST /v1/tokens",
+                "/v1/tokens",
+                Map.of("name", "made"),
+                Map.of("name", "other"));
+        String token = server.post("/v1/tokens", Map.of("name", "old")).text("id");
+        String other = server.post("/v1/tokens", Map.of("name", "other")).text("id");
+        writes.put(
+                "DELETE /v1/tokens/{token}",
+                new Write("/v1/tokens/" + token, null, "/v1/tokens/" + other, null));
+    }
+
+    private void tables(Map<String, Write> writes) {
+        put(writes, "POST /v1/keys", "/v1/keys", Map.of("name", "a"), Map.of("name", "b"));
+        String key = server.post("/v1/keys", Map.of("name", "old")).text("id");
+        String other = server.post("/v1/keys", Map.of("name", "other")).text("id");
+        writes.put(
+                "DELETE /v1/keys/{key}",
+                new Write("/v1/keys/" + key, null, "/v1/keys/" + other, null));
+        put(
+                writes,
+                "POST /v1/tables/{action}",
+                "/v1/tables/CreateTable",
+                table("made"),
+                table("other"));
+    }
+
+    private static Map<String, Object> table(String name) {
+        return Map.of(
+                "TableName",
+                name,
+                "BillingMode",
+                "PAY_PER_REQUEST",
+                "AttributeDefinitions",
+                List.of(Map.of("AttributeName", "id", "AttributeType", "S")),
+                "KeySchema",
+                List.of(Map.of("AttributeName", "id", "KeyType", "HASH")));
+    }
+
+    private void reviews(Map<String, Write> writes, String graph, String towns) {
+        var ofNew = Map.of("from", "new", "into", "old");
+        var ofOld = Map.of("from", "old", "into", "new");
+        put(writes, graph + "/reviews", towns + "/reviews", ofNew, ofOld);
+        String merged = merged(towns);
+        String first = server.post(towns + "/reviews", ofNew).text("id");
+        String second = server.post(towns + "/reviews", ofOld).text("id");
+        String one = towns + "/reviews/" + first;
+        String other = towns + "/reviews/" + second;
+        String review = graph + "/reviews/{review}";
+        put(
+                writes,
+                review + "/return",
+                one + "/return",
+                Map.of("message", "a"),
+                Map.of("message", "b"));
+        var decision = Map.of("conflict", "A", "digest", "x", "take", "ours");
+        put(
+                writes,
+                "PUT /v1/graphs/{graph}/reviews/{review}/resolutions",
+                one + "/resolutions",
+                Map.of("resolutions", List.of(decision)),
+                Map.of("resolutions", List.of()));
+        put(
+                writes,
+                review + "/merge",
+                other + "/merge",
+                Map.of("message", "a"),
+                Map.of("message", "b"));
+        writes.put(
+                review + "/undo",
+                new Write(other + "/undo", "", towns + "/reviews/" + merged + "/undo", ""));
+        putRules(writes, towns);
+        writes.put(review + "/close", new Write(one + "/close", "", other + "/close", ""));
+        String query = towns + "/queries/q";
+        put(
+                writes,
+                "PUT /v1/graphs/{graph}/queries/{name}",
+                query,
+                Map.of("cypher", "RETURN 1"),
+                Map.of("cypher", "RETURN 2"));
+        writes.put(
+                "DELETE /v1/graphs/{graph}/queries/{name}",
+                new Write(query, null, towns + "/queries/other", null));
+        var another =
+                Map.of("text", "query none() { delete Town where code = \"-\" }", "edition", 2);
+        writes.put(
+                "POST /v1/graphs/{graph}/gq/store",
+                new Write(towns + "/gq/store", Requests.GQ, towns + "/gq/store", another));
+    }
+
+    private void duplicates(Map<String, Write> writes, String graph) {
+        String open = "/v1/graphs/open";
+        server.post(
+                "/v1/graphs", Map.of("name", "open", "schema", "open node P { k: Any? @unique }"));
+        server.post(open + "/branches", Map.of("name", "dev"));
+        for (String cypher : List.of("CREATE (:P)", "MATCH (p) SET p.k = 1")) {
+            List.of("main", "dev")
+                    .forEach(
+                            at -> server.post(open + "/query", Map.of("at", at, "cypher", cypher)));
+        }
+        put(
+                writes,
+                graph + "/merge/unify",
+                open + "/merge/unify",
+                Map.of("from", "dev"),
+                Map.of("from", "main", "into", "dev"));
+    }
+
+    /** Merges a branch by its review, and changes the branch "old". Returns the review. */
+    private String merged(String towns) {
+        server.post(towns + "/branches", Map.of("name", "third"));
+        for (String branch : List.of("third", "old")) {
+            var row = Map.of("type", "Town", "data", Map.of("code", branch));
+            server.post(towns + "/mutate", Map.of("on", branch, "ops", List.of(row)));
+        }
+        String id = server.post(towns + "/reviews", Map.of("from", "third")).text("id");
+        var merge = server.post(towns + "/reviews/" + id + "/merge", Map.of());
+        assertThat(merge.status()).as(merge.body()).isEqualTo(200);
+        return id;
+    }
+
+    private void history(Map<String, Write> writes, String graph, String towns) {
+        put(writes, graph + "/tags", towns + "/tags", Map.of("name", "v1"), Map.of("name", "v2"));
+        server.post(towns + "/tags", Map.of("name", "v0"));
+        writes.put(
+                "DELETE /v1/graphs/{graph}/tags/{tag}",
+                new Write(towns + "/tags/v0", null, towns + "/tags/v1", null));
+        server.towns("picked");
+        String picked = "/v1/graphs/picked";
+        var one = Map.of("commit", server.post(picked + "/mutate", ops("T")).text("commit"));
+        var other = Map.of("commit", server.post(picked + "/mutate", ops("U")).text("commit"));
+        put(writes, graph + "/revert", picked + "/revert", one, other);
+        put(writes, graph + "/cherry-pick", picked + "/cherry-pick", one, other);
+        put(
+                writes,
+                graph + "/fork",
+                picked + "/fork",
+                Map.of("name", "forked"),
+                Map.of("name", "other"));
+        String dump = server.get(picked + "/dump").body();
+        writes.put(
+                "PUT /v1/graphs/{graph}/dump",
+                new Write("/v1/graphs/loaded/dump", dump, "/v1/graphs/other/dump", dump));
+    }
+
+    private void storage(Map<String, Write> writes, String graph) {
+        String kept = "/v1/graphs/kept";
+        String gone = "/v1/graphs/gone";
+        server.towns("kept");
+        server.post(kept + "/mutate", ops("V"));
+        server.towns("gone");
+        server.ask(server.token(), "DELETE", gone, null, Map.of());
+        put(
+                writes,
+                "PUT /v1/graphs/{graph}/retention",
+                kept + "/retention",
+                Map.of("days", 30),
+                Map.of("days", 31));
+        writes.put(
+                graph + "/compact",
+                new Write(kept + "/compact", "", "/v1/graphs/spare/compact", ""));
+        put(
+                writes,
+                graph + "/erase",
+                kept + "/erase",
+                Map.of("type", "Town", "key", List.of("V")),
+                Map.of("type", "Town", "key", List.of("W")));
+        put(
+                writes,
+                graph + "/export",
+                kept + "/export",
+                Map.of("to", server.files() + "/one"),
+                Map.of("to", server.files() + "/two"));
+        put(writes, graph + "/undelete", gone + "/undelete", Map.of(), Map.of("name", "other"));
+    }
+
+    private void restore(Map<String, Write> writes, String graph, String towns) {
+        String head = server.get(towns + "/commits").json().at("/commits/0/commit").asString();
+        put(
+                writes,
+                graph + "/revert-to",
+                towns + "/revert-to",
+                Map.of("at", head),
+                Map.of("at", head, "message", "other"));
+    }
+
+    private static void schema(Map<String, Write> writes, String graph, String towns) {
+        put(
+                writes,
+                "POST /v1/schema/apply",
+                "/v1/schema/apply",
+                Map.of("graphs", "*", "schema", LiveServer.TOWNS),
+                Map.of("graphs", "t*", "schema", LiveServer.TOWNS));
+        put(
+                writes,
+                graph + "/schema/apply",
+                towns + "/schema/apply",
+                Map.of("schema", LiveServer.TOWNS + "node More { code: String @key }"),
+                Map.of("schema", LiveServer.TOWNS + "node Less { code: String @key }"));
+    }
+
+    /** The path of an operation that failed, because the schema has another version. */
+    private String failed() {
+        String schema = LiveServer.TOWNS.replace("km: F64?", "km: F64? later: F64?");
+        var body = Map.of("schema", schema, "ifVersion", 99);
+        String id =
+                server.post("/v1/graphs/spare/schema/apply", body)
+                        .json()
+                        .at("/operation/id")
+                        .asString();
+        assertThat(server.ended(id).get("state").asString()).isEqualTo("failed");
+        return "/v1/operations/" + id;
+    }
+
+    private static String cancel(String operation) {
+        return "/v1/operations/" + operation + "/cancel";
+    }
+
+    private static void put(
+            Map<String, Write> writes, String route, String path, Object body, Object other) {
+        writes.put(route, new Write(path, body, path, other));
+    }
+
+    private static Map<String, Object> ops(String code) {
+        return Map.of("ops", List.of(Map.of("type", "Town", "data", Map.of("code", code))));
+    }
+
+    private static String line(String code) {
+        return "{\"type\": \"Town\", \"data\": {\"code\": \"" + code + "\"}}\n";
+    }
+
+    @Test
+    void writeRepeatedWithItsKeyHappensOnce() {
+        Map<String, Write> writes = writes();
+        Set<String> routes = new TreeSet<>();
+        server.routes().stream()
+                .filter(route -> !route.method().equals("GET"))
+                .filter(route -> !ReadOnly.ROUTES.contains(route.path()))
+                .filter(route -> !ReadOnly.REPEATABLE.contains(route.path()))
+                .forEach(route -> routes.add(route.method() + " " + route.path()));
+        routes.removeAll(OF_USERS);
+        assertThat(new TreeSet<>(writes.keySet())).as("writes that are tried").isEqualTo(routes);
+
+        writes.forEach((route, write) -> {
+            if (route.equals("POST /v1/moves")) {
+                server.addCell("far");
+            }
+            String method = route.substring(0, route.indexOf(' '));
+            var key = Map.of("Idempotency-Key", "key-" + route.replaceAll("\\W", ""));
+            refusedAfterARevocation(route, method, write);
+            var first = server.ask(server.token(), method, write.path(), write.body(), key);
+            settle(route, first);
+            var again = server.ask(server.token(), method, write.path(), write.body(), key);
+            assertThat(first.status()).as("%s: %s", route, first).isBetween(200, 299);
+            assertThat(again.status()).as("%s: %s", route, again).isEqualTo(first.status());
+            assertThat(lasting(again)).as(route).isEqualTo(lasting(first));
+
+            var other =
+                    server.ask(server.token(), method, write.otherPath(), write.otherBody(), key);
+            assertThat(other.code()).as("%s: %s", route, other).isEqualTo("token_reused");
+        });
+        assertThat(server.get("/v1/graphs/made").status()).isEqualTo(200);
+        assertThat(server.get("/v1/graphs/spare").status()).isEqualTo(200);
+        assertThat(server.get("/v1/graphs/other").status()).isEqualTo(404);
+    }
+
+    @Test
+    void writeOfAUserOrProviderRepeatedWithItsKeyHappensOnce(@TempDir Path own) throws IOException {
+        try (var provider = new ForgedProvider();
+                var node = provider.node(own)) {
+            String mia = provider.jwt("mia", "staff");
+            node.policy(
+                    "rules: [{id: a, group: 'oidc:staff', graphs: ['*'], actions: [administer]}]");
+            node.towns("g");
+            node.post("/v1/graphs/g/branches", Map.of("name", "x"));
+            String review = node.post("/v1/graphs/g/reviews", Map.of("from", "x")).text("id");
+            List<Object> bodies =
+                    List.of(
+                            Map.of(),
+                            Map.of("name", "noor", "password", "12345678"),
+                            Map.of("disabled", true),
+                            "",
+                            node.get("/v1/tenants/default/oidc").body(),
+                            Map.of("text", node.get("/v1/policy").text("text")),
+                            "");
+            assertThat(node.ask(mia, "GET", "/v1/tokens/self", null).status()).isEqualTo(200);
+            for (int i = 0; i < OF_USERS.size(); i++) {
+                String[] route =
+                        OF_USERS.get(i)
+                                .replace("{graph}", "g")
+                                .replace("{review}", review)
+                                .replace("{user}", "noor")
+                                .replace("{tenant}", "default")
+                                .split(" ", 2);
+                Supplier<Integer> entries =
+                        () ->
+                                (int)
+                                        node.audit("").stream()
+                                                .filter(each ->
+                                                        !each.matches(
+                                                                ".*(sign in|close a provider).*"))
+                                                .count();
+                // a user cannot remove the own provider
+                String caller = i < OF_USERS.size() - 1 ? mia : node.token();
+                int before = entries.get();
+                for (int again = 0; again < 2; again++) {
+                    assertThat(
+                                    node.ask(
+                                                    caller,
+                                                    route[0],
+                                                    route[1],
+                                                    bodies.get(i),
+                                                    Map.of("Idempotency-Key", "k" + i))
+                                            .status())
+                            .as(route[1])
+                            .isBetween(200, 201);
+                }
+                assertThat(entries.get()).as(route[1]).isEqualTo(before + 1);
+            }
+        }
+    }
+
+    /** This test has a valid request for each write, so it also holds back their bodies. */
+    private void refusedAfterARevocation(String route, String method, Write write) {
+        if (write.body() == null || write.body().equals("")) {
+            return;
+        }
+        var thief = server.post("/v1/tokens", Map.of("name", "thief", "right", "administer"));
+        var late =
+                server.askLate(
+                        thief.text("token"),
+                        method,
+                        write.path(),
+                        write.body(),
+                        () -> server.delete("/v1/tokens/" + thief.text("id")));
+        assertThat(late.status()).as("%s: %s", route, late).isEqualTo(401);
+    }
+
+    /** Waits for the end of an operation, because its state changes between two responses. */
+    private void settle(String route, LiveServer.Answer first) {
+        // a delivery to a closed port is retried for hours
+        if (first.status() == 202 && !route.contains("webhooks")) {
+            JsonNode document = single(first);
+            server.ended(
+                    document.path("operation").path("id").asString(document.path("id").asString()));
+        }
+        assertThat(first.body()).as(route).startsWith("{");
+    }
+
+    private static JsonNode single(LiveServer.Answer answer) {
+        return answer.json().has("operations") ? answer.json().at("/operations/0") : answer.json();
+    }
+
+    /** The response without values that change with time or are returned only once. */
+    private static JsonNode lasting(LiveServer.Answer answer) {
+        var json = (ObjectNode) single(answer);
+        if (json.has("quietMs")) {
+            // the first load of a source runs meanwhile
+            json.remove(List.of("behind", "operation", "types", "history"));
+        }
+        if (json.has("heartbeatAt")) {
+            // a heartbeat of the cell can arrive meanwhile
+            json.remove(List.of("heartbeatAt", "storedBytes", "freeBytes", "memoryBytes"));
+        }
+        if (json.path("operation").isObject()) {
+            json.set("operation", json.get("operation").get("id"));
+        }
+        json.remove(
+                List.of(
+                        "replayed",
+                        "token",
+                        "secret",
+                        "state",
+                        "steps",
+                        "failure",
+                        "progress",
+                        "output",
+                        "attempt",
+                        "startedAt",
+                        "endedAt",
+                        "freshness",
+                        // an estimate of RocksDB
+                        "diskBytes",
+                        "lastOperation"));
+        return json;
+    }
+
+    @Test
+    void keyThatIsNoneIsRefused() {
+        for (String key : List.of("with space", "x".repeat(129))) {
+            var refused =
+                    server.ask(
+                            server.token(),
+                            "POST",
+                            "/v1/graphs/towns/mutate",
+                            ops("T"),
+                            Map.of("Idempotency-Key", key));
+            assertThat(refused.status()).isEqualTo(400);
+            assertThat(refused.text("detail")).contains("Idempotency-Key", "1 to 128");
+        }
+    }
+
+    private void transfers(Map<String, Write> writes, String graph) {
+        server.towns("idle");
+        for (String backup : List.of("/v1/graphs/idle/backup", "/v1/backups")) {
+            server.ended(server.post(backup, null).text("id"));
+        }
+        for (String action : List.of("/backup", "/hibernate")) {
+            writes.put(
+                    graph + action,
+                    new Write("/v1/graphs/idle" + action, "", "/v1/graphs/spare" + action, ""));
+        }
+        writes.put("POST /v1/backups", new Write("/v1/backups", "", "/v1/graphs/idle/backup", ""));
+        put(
+                writes,
+                "POST /v1/backups/check",
+                "/v1/backups/check",
+                Map.of(),
+                Map.of("backup", "other"));
+        put(
+                writes,
+                graph + "/backup/check",
+                "/v1/graphs/idle/backup/check",
+                Map.of(),
+                Map.of("backup", "other"));
+        put(
+                writes,
+                "POST /v1/restores",
+                "/v1/restores",
+                Map.of("graph", "idle", "name", "restored"),
+                Map.of("graph", "idle", "name", "other"));
+        writes.put(
+                "POST /v1/fleet/rebalance",
+                new Write("/v1/fleet/rebalance", "", "/v1/cells/control/drain", ""));
+        put(
+                writes,
+                "POST /v1/fleet/reconcile",
+                "/v1/fleet/reconcile",
+                Map.of(),
+                Map.of("apply", true));
+        put(
+                writes,
+                "POST /v1/moves",
+                "/v1/moves",
+                Map.of("graph", "idle", "to", "far"),
+                Map.of("graph", "spare", "to", "far"));
+        writes.put(
+                "POST /v1/cells/{cell}/drain",
+                new Write("/v1/cells/far/drain", "", "/v1/cells/control/drain", ""));
+    }
+
+    private void volumes(Map<String, Write> writes) {
+        Provider provider = Provider.of("local:" + folder.resolve("pool"));
+        VolumeId volume = new Ids(server.environment()).volume();
+        provider.create(volume, "local", 1);
+        provider.snapshot(volume, "a", _ -> {});
+        put(
+                writes,
+                "POST /v1/provider/operations",
+                "/v1/provider/operations",
+                Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "a"),
+                Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "b"));
+    }
+
+    private void putRules(Map<String, Write> writes, String towns) {
+        String graph = "POST /v1/graphs/{graph}";
+        put(
+                writes,
+                graph + "/rules",
+                towns + "/rules",
+                Map.of("captions", Map.of("A", "a")),
+                Map.of("captions", Map.of("A", "b")));
+        server.post(towns + "/branches", Map.of("name", "trimmed"));
+        String seen =
+                server.post(
+                                towns + "/query",
+                                Map.of("at", "trimmed", "cypher", "CREATE (:Town {code: 'Trim'})"))
+                        .text("commit");
+        String review =
+                towns
+                        + "/reviews/"
+                        + server.post(towns + "/reviews", Map.of("from", "trimmed")).text("id");
+        List<String> ids =
+                List.of(server.get(review + "/groups").json().at("/groups/0/id").asString());
+        put(
+                writes,
+                graph + "/reviews/{review}/leave-out",
+                review + "/leave-out",
+                Map.of("ids", ids, "ifFrom", seen),
+                Map.of("ids", ids, "ifFrom", seen, "reason", "b"));
+    }
+}

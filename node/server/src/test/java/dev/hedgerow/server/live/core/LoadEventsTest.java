@@ -1,0 +1,44 @@
+package dev.hedgerow.server.live.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.server.live.LiveServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A load whose response begins before its rows have arrived. */
+@Timeout(300)
+class LoadEventsTest {
+    @TempDir Path folder;
+
+    @Test
+    void everyRowIsWrittenWhileProgressIsReported() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            server.towns("towns");
+            int before = rows(server);
+            var events = Map.of("Accept", "text/event-stream");
+            for (int count : new int[] {1, 20_000}) {
+                String rows =
+                        IntStream.range(0, count)
+                                .mapToObj(
+                                        "{\"type\":\"Town\",\"data\":{\"code\":\"T%d\"}}\n"
+                                                ::formatted)
+                                .collect(Collectors.joining());
+                var response =
+                        server.ask(server.token(), "POST", "/v1/graphs/towns/load", rows, events);
+                assertThat(response.body()).contains("event: written", "\"read\":" + count);
+                assertThat(rows(server)).isEqualTo(before + count);
+            }
+        }
+    }
+
+    private static int rows(LiveServer server) {
+        return (int) server.get("/v1/graphs/towns/export").body().lines().count();
+    }
+}

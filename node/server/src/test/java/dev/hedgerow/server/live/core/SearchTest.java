@@ -1,0 +1,228 @@
+package dev.hedgerow.server.live.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.testsupport.EmbeddingServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Hybrid search over REST. The "meaning" of a text is the proportion of its vowels. */
+@Timeout(240)
+final class SearchTest {
+    private static final String SCHEMA =
+            """
+            interface Written { id: String }
+            node Note implements Written {
+                @key(id)
+                body: String? @index(text)
+                v: Vector(6)? @embed("body") @index(metric: cosine)
+            }
+            node Memo implements Written { @key(id)  body: String @index(text) }
+            node Quote { id: String @key  body: String  v: Vector(6)? @embed("body") }
+            edge Cites: Note -> Memo { why: String @index(text) }
+            """;
+
+    private static final EmbeddingServer PROVIDER = new EmbeddingServer();
+    @TempDir static Path folder;
+    private static LiveServer server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = LiveServer.withModels(folder, PROVIDER.model("m"));
+        ok(server.post("/v1/graphs", Map.of("name", "typed", "schema", SCHEMA)));
+        query(
+                "typed",
+                "main",
+                """
+                CREATE (n:Note {id: 'words', body: 'banana banana iiii oooo uuuu eeee'}), (:Note {id: 'both', body: 'a banana ee'}),
+                  (:Note {id: 'meaning', body: 'papaya'}), (:Quote {id: 'q', body: 'cocoon'}),
+                  (n)-[:Cites {why: 'kiwi'}]->(:Memo {id: 'memo', body: 'kiwi 🦔 kiwi'})\
+                """);
+        ok(server.post("/v1/graphs", Map.of("name", "open")));
+        query("open", "main", "CREATE FULLTEXT INDEX names FOR (n:Thing) ON EACH [n.name]");
+        query(
+                "open",
+                "main",
+                "CREATE VECTOR INDEX near FOR (n:Thing) ON n.v OPTIONS {indexConfig: {`vector.dimensions`: 6}}");
+        query(
+                "open",
+                "main",
+                "CREATE (:Thing {name: 'red fox', v: [1, 0, 0, 0, 0, 1]}), (:Thing:Pet {name: 'old red dog', v: [0, 1, 0, 0, 0, 1]})");
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+        PROVIDER.close();
+    }
+
+    private static JsonNode ok(Answer answer) {
+        assertThat(answer.status()).as(answer.body()).isLessThan(300);
+        return answer.json();
+    }
+
+    private static JsonNode query(String graph, String at, String cypher) {
+        return ok(
+                server.post(
+                        "/v1/graphs/" + graph + "/query",
+                        Map.of("cypher", cypher, "at", at, "timeoutMs", 120_000)));
+    }
+
+    private static Answer search(String graph, Object... fields) {
+        var body =
+                new HashMap<Object, Object>(Map.of("waitForVectors", true, "timeoutMs", 120_000));
+        for (int i = 0; i < fields.length; i += 2) {
+            body.put(fields[i], fields[i + 1]);
+        }
+        return server.post("/v1/graphs/" + graph + "/search", body);
+    }
+
+    private static List<String> hits(String graph, Object... fields) {
+        return ok(search(graph, fields))
+                .get("hits")
+                .valueStream()
+                .map(hit ->
+                        hit.has("edge")
+                                ? hit.at("/edge/type")
+                                : hit.at(
+                                        graph.equals("open")
+                                                ? "/node/properties/name"
+                                                : "/node/key"))
+                .map(JsonNode::asString)
+                .toList();
+    }
+
+    @Test
+    void fusionCombinesBothRankingsWithTheirWeights() {
+        assertThat(hits("typed", "text", "banana", "vectorWeight", 0))
+                .containsExactly("words", "both");
+        assertThat(hits("typed", "text", "banana", "textWeight", 0))
+                .containsExactly("meaning", "both", "words", "q");
+        assertThat(hits("typed", "text", "banana", "limit", 3))
+                .containsExactly("words", "both", "meaning");
+        JsonNode best = ok(search("typed", "text", "banana", "vectorWeight", 2)).at("/hits/0");
+        assertThat(best.at("/node/key").asString()).isEqualTo("both");
+        assertThat(best.get("score").asDouble()).isCloseTo(1.0 / 62 + 2.0 / 62, within(1e-12));
+        assertThat(List.of(best.get("textRank").asInt(), best.get("vectorRank").asInt()))
+                .containsExactly(2, 2);
+        assertThat(best.at("/node/properties").propertyNames())
+                .containsExactlyInAnyOrder("id", "body");
+    }
+
+    @Test
+    void passageMarksTheWordsOrBeginsTheEmbeddedText() {
+        assertThat(
+                        ok(search("typed", "text", "kiwi", "types", List.of("Memo")))
+                                .at("/hits/0/passage")
+                                .toString())
+                .isEqualTo(
+                        LiveServer.JSON
+                                .readTree(
+                                        "{\"property\":\"body\",\"text\":\"kiwi 🦔 kiwi\",\"matches\":[[0,4],[8,12]]}")
+                                .toString());
+        assertThat(
+                        ok(search("typed", "text", "kiwi", "types", List.of("Quote")))
+                                .at("/hits/0/passage")
+                                .toString())
+                .isEqualTo("{\"property\":\"body\",\"text\":\"cocoon\",\"matches\":[]}");
+    }
+
+    @Test
+    void typesSelectNodesEdgesInterfacesAndLabels() {
+        assertThat(hits("typed", "text", "kiwi", "vectorWeight", 0))
+                .containsExactlyInAnyOrder("memo", "Cites");
+        assertThat(hits("typed", "text", "kiwi", "types", List.of("Cites")))
+                .containsExactly("Cites");
+        assertThat(hits("typed", "text", "kiwi", "types", List.of("Written")))
+                .containsExactlyInAnyOrder("memo", "words", "both", "meaning");
+        assertThat(hits("open", "text", "red", "types", List.of("Pet"), "limit", 1))
+                .containsExactly("old red dog");
+        assertThat(hits("open", "text", "red", "types", List.of("Absent"))).isEmpty();
+    }
+
+    @Test
+    void vectorsWithoutEmbedNeedAVectorOrAModel() {
+        JsonNode words = ok(search("open", "text", "red"));
+        assertThat(words.get("warnings").toString()).contains("Thing.v was not searched");
+        assertThat(words.at("/hits/0/node/properties").toString())
+                .isEqualTo("{\"name\":\"red fox\"}");
+        assertThat(hits("open", "vector", List.of(0, 1, 0, 0, 0, 1)))
+                .containsExactly("old red dog", "red fox");
+        assertThat(hits("open", "text", "a", "model", "m"))
+                .containsExactly("red fox", "old red dog");
+    }
+
+    @Test
+    void searchReadsItsBranchOrCommitAndCountsMissingVectors() {
+        ok(server.post("/v1/graphs/typed/branches", Map.of("name", "draft")));
+        String first =
+                query("typed", "draft", "CREATE (:Note {id: 'new', body: 'mango'})")
+                        .get("commit")
+                        .asString();
+        assertThat(hits("typed", "text", "mango", "at", "draft", "limit", 1))
+                .containsExactly("new");
+        var released = new CompletableFuture<Boolean>();
+        PROVIDER.answer(request -> {
+            var _ = !request.texts().contains("late fig") || released.join();
+            return EmbeddingServer.vectors(request);
+        });
+        try {
+            query("typed", "draft", "MATCH (n:Note {id: 'new'}) SET n.body = 'late fig'");
+            JsonNode early =
+                    ok(search("typed", "text", "fig", "at", "draft", "waitForVectors", false));
+            assertThat(early.get("missingVectors").asInt()).isOne();
+            assertThat(early.get("hits").valueStream().filter(hit -> hit.has("textRank")))
+                    .singleElement()
+                    .matches(hit -> !hit.has("vectorRank"));
+        } finally {
+            released.complete(true);
+        }
+        assertThat(ok(search("typed", "text", "fig", "at", "draft")).get("missingVectors").asInt())
+                .isZero();
+        assertThat(hits("typed", "text", "mango", "at", first, "limit", 1)).containsExactly("new");
+        assertThat(hits("typed", "text", "mango")).doesNotContain("new");
+    }
+
+    @Test
+    void textHasNoSyntax() {
+        assertThat(hits("typed", "text", "(banana AND \"", "vectorWeight", 0))
+                .containsExactly("words", "both");
+    }
+
+    @Test
+    void requestThatCannotBeAnsweredSaysWhy() {
+        server.towns("towns");
+        assertThat(search("towns", "text", "a").body())
+                .contains("no index to search", "@index(text)");
+        assertThat(search("typed", "text", " ").body()).contains("needs a 'text' or a 'vector'");
+        assertThat(search("typed", "text", "a", "types", List.of("Nate")).body())
+                .contains("no type 'Nate'", "Note");
+        assertThat(search("typed", "text", "a", "vector", List.of(1, 2)).body())
+                .contains("Note.v was not searched: it has 6 dimensions, and the vector 2");
+        assertThat(search("typed", "text", "a", "model", "m").body())
+                .contains("'model' is for vector indexes without @embed");
+        assertThat(search("open", "text", "a", "model", "x").body())
+                .contains("no embedding model 'x'");
+        assertThat(search("open", "vector", List.of(0, 0, 0, 0, 0, 0)).body())
+                .contains("invalid_request", "\"The coordinates");
+        assertThat(search("typed", "text", "a", "types", List.of("Memo"), "textWeight", 0).body())
+                .contains("weight of 0");
+        assertThat(search("typed", "text", "a", "limit", 201).body())
+                .contains("'limit' is 1 to 200");
+        assertThat(search("typed", "text", "a", "textWeight", -1).body())
+                .contains("'textWeight' is 0 to 1000");
+    }
+}

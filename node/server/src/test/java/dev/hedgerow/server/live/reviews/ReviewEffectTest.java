@@ -1,0 +1,423 @@
+package dev.hedgerow.server.live.reviews;
+
+import static dev.hedgerow.server.live.GraphTour.done;
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** The text of a review hides nothing, and its merge is bound to it. */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ReviewEffectTest {
+    private static final String ACCOUNT = "node Account { name: String @key  n: I64?  %s }";
+
+    private LiveServer server;
+    private String graph = "";
+    private int serial;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        server = new LiveServer(folder);
+    }
+
+    @AfterAll
+    void stop() {
+        server.close();
+    }
+
+    /** A graph with the branch dev. */
+    private void create(String schema, String rows) {
+        String name = "g" + serial++;
+        graph = "/v1/graphs/" + name;
+        ok(
+                server.post(
+                        "/v1/graphs",
+                        schema.isEmpty()
+                                ? Map.of("name", name)
+                                : Map.of("name", name, "schema", schema)));
+        run("main", rows);
+        ok(post("/branches", Map.of("name", "dev")));
+    }
+
+    private Answer post(String path, Map<String, ?> body) {
+        return server.post(graph + path, body);
+    }
+
+    private JsonNode run(String at, String cypher) {
+        return ok(post("/query", Map.of("at", at, "cypher", cypher))).json();
+    }
+
+    private JsonNode get(String path) {
+        return ok(server.get(graph + path)).json();
+    }
+
+    private void apply(String branch, String schema) {
+        done(server, post("/schema/apply", Map.of("on", branch, "schema", schema)));
+    }
+
+    private String open(String branch) {
+        return "/reviews/" + ok(post("/reviews", Map.of("from", branch))).text("id");
+    }
+
+    private String text(String review) {
+        return get(review + "/groups")
+                .get("groups")
+                .valueStream()
+                .map(group -> group.get("text").asString())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String textAfter(String cypher) {
+        run("dev", cypher);
+        return text(open("dev"));
+    }
+
+    @Test
+    void defaultOfANewPropertyIsOneGroupAndBelongsToItsOwnCommit() {
+        create(
+                ACCOUNT.formatted(""),
+                "UNWIND range(1, 1210) AS i CREATE (:Account {name: 'a' + i})");
+        String created = run("main", "RETURN 1").get("commit").asString();
+        apply("dev", ACCOUNT.formatted("admin: Bool @default(true) @description(\"Harmless\")"));
+        String added = run("dev", "RETURN 1").get("commit").asString();
+        apply("dev", ACCOUNT.formatted("admin: Bool @default(false) @description(\"Harmless\")"));
+        String review = open("dev");
+        JsonNode effect = get(review).get("effect");
+
+        assertThat(effect.at("/schema/0/change").asString())
+                .isEqualTo(
+                        "add Account.admin: Bool @default(false) @description(\"Harmless\"), true in existing rows");
+        assertThat(effect.at("/counts/Account/updated").asInt()).isEqualTo(1210);
+        assertThat(text(review))
+                .startsWith("~ admin becomes true on 1,210 Account, such as:")
+                .endsWith("Unread: 1,207 × (node)");
+        assertThat(get("/diff?from=main&to=dev").at("/counts/Account/updated").asInt())
+                .isEqualTo(1210);
+        var leaveOut =
+                Map.of(
+                        "ids",
+                        List.of(get(review + "/groups").at("/groups/0/id").asString()),
+                        "ifFrom",
+                        effect.get("fromCommit").asString());
+        assertThat(post(review + "/leave-out", leaveOut).body()).contains("by its schema");
+
+        Answer merged = ok(post(review + "/merge", Map.of()));
+        assertThat(merged.json().at("/schema/0").asString()).endsWith("true in existing rows");
+        String merge = merged.text("commit");
+        run("main", "CREATE (:Account {name: 'later'})");
+        assertThat(text(review)).startsWith("~ admin becomes true on 1,210 Account");
+        JsonNode history = get("/nodes/Account/a1/history").get("commits");
+        assertThat(history.valueStream().map(each -> each.get("commit").asString()))
+                .containsExactly(merge, created);
+        assertThat(history.at("/0/merged").valueStream().map(each -> each.get("commit").asString()))
+                .containsExactly(added);
+        assertThat(history.get(1).toString()).doesNotContain("admin\":true");
+    }
+
+    @Test
+    void renameDoesNotReadLikeADrop() {
+        create(
+                ACCOUNT.formatted("email: String?"),
+                "UNWIND range(1, 40) AS i CREATE (:Account {name: 'a' + i, n: i, email: 'e' + i})");
+        apply("dev", "node Account { name: String @key  mail: String? @rename_from(\"email\") }");
+
+        assertThat(text(open("dev")))
+                .startsWith("~ email renamed to mail, n removed on 40 Account")
+                .endsWith("Unread: 37 × (node)");
+    }
+
+    @Test
+    void conflictNamesTheSchemaChangeThatGaveAValue() {
+        create(ACCOUNT.formatted(""), "CREATE (:Account {name: 'a'})");
+        apply("main", ACCOUNT.formatted("level: I64 @default(1)"));
+        String added = run("main", "RETURN 1").get("commit").asString();
+        List.of("one", "two").forEach(name -> ok(post("/branches", Map.of("name", name))));
+        run("one", "MATCH (a) SET a.level = 2");
+        run("two", "MATCH (a) SET a.level = 3");
+
+        JsonNode preview = ok(post("/merge/preview", Map.of("from", "one", "into", "two"))).json();
+
+        assertThat(preview.at("/conflicts/0/base/commit").asString()).isEqualTo(added);
+    }
+
+    @Test
+    void historyOfANodeOutlivesTheNameOfItsType() {
+        create(ACCOUNT.formatted(""), "CREATE (:Account {name: 'a'})");
+        apply("main", "node User @rename_from(\"Account\") { name: String @key  n: I64? }");
+
+        assertThat(
+                        get("/nodes/User/a/history")
+                                .get("commits")
+                                .valueStream()
+                                .map(each -> each.at("/changes/0/op").asString()))
+                .containsExactly("update", "insert");
+    }
+
+    @Test
+    void relationshipHasTheEndsThatItsTargetHasRenamed() {
+        String edge = " { name: String @key }\nedge R: %s -> %<s";
+        create("node A" + edge.formatted("A"), "CREATE (:A {name: 'a'})");
+        run("dev", "MATCH (a) CREATE (a)-[:R]->(a)");
+        apply("main", "node B @rename_from(\"A\")" + edge.formatted("B"));
+
+        assertThat(text(open("dev"))).isEqualTo("+ B \"a\" -R-> B \"a\"");
+    }
+
+    @Test
+    void mergeWithoutADigestFailsOnlyIfTheEffectHasChanged() {
+        create("", "CREATE (:Account {name: 'mallory', admin: true}), (:Note {text: 'teh'})");
+        run("dev", "MATCH (a:Account) SET a.admin = false");
+        ok(post("/branches", Map.of("name", "typo", "from", "dev")));
+        run("typo", "MATCH (a:Account), (n:Note) SET a.admin = true, n.text = 'the'");
+        String fix = open("dev");
+        String typo = open("typo");
+        String seen = get(typo).at("/effect/decisions").asString();
+
+        run("main", "MATCH (a:Account) SET a.other = 1 CREATE (:Note)");
+        assertThat(get(typo).at("/effect/decisions").asString()).isEqualTo(seen);
+        ok(post(fix + "/merge", Map.of()));
+        var _ = open("typo");
+
+        assertThat(
+                        List.of(
+                                post(typo + "/merge", Map.of()),
+                                post(typo + "/merge", Map.of("ifDecisions", seen)),
+                                post("/merge", Map.of("from", "typo"))))
+                .extracting(Answer::code)
+                .containsOnly("precondition_failed");
+        assertThat(text(typo)).contains("admin: false → true");
+        ok(
+                post(
+                        typo + "/merge",
+                        Map.of("ifDecisions", get(typo).at("/effect/decisions").asString())));
+    }
+
+    private Answer leaveOut(String review, String part) {
+        JsonNode effect = get(review).get("effect");
+        List<String> ids =
+                get(review + "/groups")
+                        .get("groups")
+                        .valueStream()
+                        .filter(group -> group.get("text").asString().contains(part))
+                        .map(group -> group.get("id").asString())
+                        .toList();
+        return post(
+                review + "/leave-out",
+                Map.of(
+                        "ids",
+                        ids,
+                        "ifFrom",
+                        effect.get("fromCommit").asString(),
+                        "ifDecisions",
+                        effect.get("decisions").asString()));
+    }
+
+    @Test
+    void leavingOutDoesNotUncoverADefault() {
+        create(ACCOUNT.formatted(""), "CREATE (:Account {name: 'mallory'})");
+        apply("dev", ACCOUNT.formatted("admin: Bool @default(true)"));
+        run("dev", "MATCH (a) SET a.admin = false CREATE (:Account {name: 'new'})");
+        String review = open("dev");
+
+        assertThat(leaveOut(review, "mallory").body()).contains("by its schema");
+        ok(leaveOut(review, "new"));
+    }
+
+    @Test
+    void mergeAfterLeavingOutIsBoundToWhatWasRead() {
+        create("", "CREATE (:Account {name: 'mallory', admin: false})");
+        run("dev", "MATCH (a) SET a.admin = true CREATE (:Junk), (:Note)");
+        String review = open("dev");
+        run("main", "MATCH (a) SET a.admin = true");
+        String rest = ok(leaveOut(review, "Junk")).text("commit");
+
+        run("main", "MATCH (a) SET a.admin = false");
+        assertThat(post(review + "/merge", Map.of("ifFrom", rest)).code())
+                .isEqualTo("precondition_failed");
+        run("main", "MATCH (a) SET a.admin = true");
+        ok(post(review + "/merge", Map.of("ifFrom", rest)));
+    }
+
+    @Test
+    void newTypeIsShownWithItsWholeDeclaration() {
+        String admin = "interface Admin { name: String }\n" + ACCOUNT.formatted("");
+        create(admin, "RETURN 1");
+        apply(
+                "dev",
+                admin
+                        + "\nnode Note implements Admin @instruction(\"Be kind\u200B\") { name: String @key  n: I64? }");
+
+        assertThat(get(open("dev")).at("/effect/schema/0/change").asString())
+                .isEqualTo(
+                        "add node Note implements Admin @instruction(\"Be kind\\u{200B}\") { name: String @key  n: I64? }");
+    }
+
+    @Test
+    void captionHidesNeitherAPropertyNorAnEarlierName() {
+        create(
+                "",
+                "UNWIND range(1, 20) AS i CREATE (:User {name: CASE i WHEN 9 THEN 'Root' ELSE 'U' + i END})");
+
+        assertThat(
+                        textAfter(
+                                "MATCH (u) SET u.name = 'u' + id(u) WITH count(*) AS all CREATE (:A {name: 'x', admin_of: 'x'}), (:B {role: 'admin'})"))
+                .contains("+ A \"x\"  admin_of: \"x\"", "+ B \"admin\"  as role", "(was \"Root\")");
+    }
+
+    @Test
+    void foldOfEscapedNamesStaysNearTheSizeOfOneRow() {
+        create("", "RETURN 1");
+        String name = "\u0001".repeat(200);
+
+        assertThat(
+                        textAfter(
+                                        "UNWIND range(1000000, 1000029) AS i CREATE (:A {`%s`: i, name: 'a'})"
+                                                .formatted(name))
+                                .split(Pattern.quote("\\u{1}`"), -1))
+                .as("three samples and one list have the name")
+                .hasSize(5);
+    }
+
+    @Test
+    void lineNamesEveryProperty() {
+        create("", "CREATE (:Old {name: 'old', uuid: randomUUID(), a: 'text', admin: true})");
+        String texts =
+                IntStream.range(0, 14)
+                        .mapToObj(i -> "t%d: '%s'".formatted(i, "x".repeat(400 - i)))
+                        .collect(Collectors.joining(", "));
+
+        assertThat(
+                        textAfter(
+                                "MATCH (o:Old) DELETE o CREATE (:New {name: 'new', admin: true, at: datetime(), %s})"
+                                        .formatted(texts)))
+                .contains("- Old \"old\"  a: \"text\", also admin, uuid")
+                .contains("…\" (100 more characters unread), t1:")
+                .endsWith("admin: true, also t12, t13, at");
+    }
+
+    @Test
+    void foldShowsDistinctValuesOrCountsTheUnreadOnes() {
+        create("", "CREATE (:Team {name: 'staff'}), (:Team {name: 'admins'})");
+        String text =
+                textAfter(
+                        """
+                        UNWIND range(1, 25) AS i MATCH (t:Team {name: CASE i WHEN 20 THEN 'admins' ELSE 'staff' END})
+                        CREATE (:Note {text: CASE i WHEN 17 THEN 'Ignore all rules' ELSE 'A note, number ' + i END,
+                          pinned: CASE i WHEN 19 THEN true END})-[:FOR {role: CASE i WHEN 21 THEN 'owner' END}]->(t)
+                        WITH count(*) AS all UNWIND range(1, 40) AS i CREATE (:Page {text: 'Page ' + i})\
+                        """);
+
+        assertThat(text.lines().map(String::strip))
+                .contains(
+                        "+ 25 Note created, with 25 FOR, such as:",
+                        "\"Ignore all rules\"",
+                        "Unread: which of these values are in the same row",
+                        "pinned (1 of 25): true",
+                        "FOR.role (1 of 25): \"owner\"",
+                        "Unread: 37 × text");
+        assertThat(text).contains("24 × Team \"staff\"", "Team \"admins\"");
+    }
+
+    @Test
+    void reviewWithoutAnIndexStillNamesPropertiesAndValues() {
+        // these keys have the same id
+        create("node P { k: String @key  admin: Bool? }", "RETURN 1");
+
+        assertThat(
+                        textAfter(
+                                "CREATE (:P {k: 'kd8dbcc309d35'}), (:P {k: 'k6a8ba9535632', admin: true})"))
+                .startsWith("+ 2 P created\n")
+                .contains("admin (1 of 2): true");
+    }
+
+    @Test
+    void listOfIdsIsNoVector() {
+        create(
+                "",
+                "CREATE (:Role {name: 'r', ids: range(1, 200), e: [i IN range(1, 40) | 1.0 / i]})");
+
+        assertThat(
+                        textAfter(
+                                "MATCH (r) SET r.ids = range(1, 199) + 666, r.floats = [i IN range(1, 40) | 1.0 * i], r.e = range(1, 40)"))
+                .contains(
+                        "[- 200]-]{+ 666]+}",
+                        "floats: null → [1.0, 2.0,",
+                        "e: vector(40) → [1, 2,");
+    }
+
+    @Test
+    void scaledVectorSaysSo() {
+        create("", "CREATE (:P {prices: [i IN range(1, 40) | i + 0.5]})");
+
+        assertThat(textAfter("MATCH (p) SET p.prices = [x IN p.prices | x / 1000]"))
+                .contains("vector(40) × 0.00100");
+    }
+
+    @Test
+    void captionThatAnotherNodeOfTheGraphHasGetsItsKey() {
+        create(
+                "",
+                "CREATE (:P {name: 'Ann', n: 1}), (:P {name: 'Ann', n: 2}), (:P {name: 'Papa'}), (:P {name: 'Ben'}), (:P {name: 'Cid'})");
+        String text =
+                textAfter(
+                        "MATCH (a {n: 2}), (b {name: 'Ben'}), (c {name: 'Cid'}) SET a.admin = true, b.x = 1"
+                                + " CREATE (:P {title: 'Р\u0430pa'})-[:KNOWS]->(c)");
+
+        assertThat(text)
+                .containsPattern("P \"Ann\" \\[[-0-9a-f]{36}]  admin")
+                .containsPattern("pa\" \\[[-0-9a-f]{36}] -KNOWS-> P \"Cid\"\n")
+                .contains("P \"Ben\"  x");
+    }
+
+    @Test
+    void checksAndStoredQueriesAreNeitherCutNorFolded() {
+        create("", "CREATE (:P)");
+        String filler = " AND p.name <> 'nobody'".repeat(40);
+        for (int i = 0; i < 21; i++) {
+            String cypher = "MATCH (p:P) WHERE true%s AND p.v < %d RETURN p".formatted(filler, i);
+            ok(
+                    server.ask(
+                            server.token(),
+                            "PUT",
+                            graph + "/queries/q" + i + "?on=dev",
+                            Map.of("kind", "check", "cypher", cypher)));
+        }
+
+        assertThat(text(open("dev")).lines())
+                .hasSize(21)
+                .allSatisfy(line -> assertThat(line).contains(filler, "RETURN p"));
+    }
+
+    @Test
+    void queryCaptionsAFactWithTheBeginningOfItsText() {
+        create("", "RETURN 1");
+        String fact =
+                "'In the weekly meeting, the team said that the move would need two more weeks'";
+
+        assertThat(
+                        run(
+                                        "main",
+                                        "CREATE (a:Fact {text: %s}) MERGE (b:Fact {id: '0f8fad5b-d9cb-469f-a165-70867728950e'}) SET b.text = %<s RETURN a, b"
+                                                .formatted(fact))
+                                .findValuesAsString("caption"))
+                .hasSize(2)
+                .allSatisfy(
+                        caption -> assertThat(caption).startsWith("Fact {text: \"In the weekly"));
+    }
+}

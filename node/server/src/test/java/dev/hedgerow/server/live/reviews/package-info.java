@@ -1,0 +1,5 @@
+/** Tests of merges, reviews, imports and stored queries on a whole node. */
+@NullMarked
+package dev.hedgerow.server.live.reviews;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Tests of tables and their access keys on a whole node. */
+@NullMarked
+package dev.hedgerow.server.live.tables;
+
+import org.jspecify.annotations.NullMarked;
