@@ -36,6 +36,11 @@ def test_schedule_is_paused_and_deleted(shop: hedgerow.Graph) -> None:
     assert shop.schedules.list() == ()
 
 
+def test_number_is_not_taken_for_milliseconds(shop: hedgerow.Graph) -> None:
+    with pytest.raises(TypeError, match="timedelta"):
+        shop.schedules.set("hourly", "warm", every=3600)  # type: ignore[arg-type]
+
+
 def test_webhook_shows_its_secret_once(db: hedgerow.Client) -> None:
     assert db.webhooks.set("chat", "http://127.0.0.1:1/x", ["graph.stale"]).secret
     delivery = db.webhooks.test("chat")

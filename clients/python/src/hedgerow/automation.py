@@ -188,6 +188,9 @@ def _of(kind: type[_Model], transport: Transport, json: Any) -> _Model:
 
 def _body(**fields: Any) -> dict[str, Any]:
     """The given fields, with durations in milliseconds."""
+    for name, value in fields.items():
+        if name.endswith("Ms") and not isinstance(value, timedelta | None):
+            raise TypeError(f"expected a timedelta, such as timedelta(hours=1), got {value!r}")
     return {
         name: value // timedelta(milliseconds=1) if isinstance(value, timedelta) else value
         for name, value in fields.items()

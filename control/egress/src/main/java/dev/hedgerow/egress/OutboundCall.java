@@ -44,6 +44,8 @@ import org.apache.hc.core5.http.message.MessageSupport;
 public final class OutboundCall implements Closeable {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int POLL_MILLIS = 200;
+    private static final String INCOMPLETE =
+            "the connection ended before the response was complete";
 
     /** The most bytes in a row that are not body: heads, chunk extensions and trailers. */
     private static final int FRAMING_MAX = 64 << 10;
@@ -58,6 +60,7 @@ public final class OutboundCall implements Closeable {
     private final Connection connection = new Connection();
     private ClassicHttpResponse response = new BasicClassicHttpResponse(500);
     private long framingBytes;
+    private boolean endsWithConnection;
     private volatile boolean hasTimedOut;
 
     /**
@@ -176,6 +179,8 @@ public final class OutboundCall implements Closeable {
                     connection.receiveResponseEntity(response);
                     return 0;
                 });
+        endsWithConnection =
+                header("Content-Length").or(() -> header("Transfer-Encoding")).isEmpty();
         InputStream content = response.getEntity().getContent();
         return new Stream() {
             @Override
@@ -200,6 +205,10 @@ public final class OutboundCall implements Closeable {
                         input.available() > 0
                                 ? input.read(buffer, offset, length)
                                 : offCpu(() -> input.read(buffer, offset, length));
+                if (count < 0 && !endsWithConnection) {
+                    // The library takes the end of the stream for that of a line, or of the head.
+                    throw new EOFException(INCOMPLETE);
+                }
                 framingBytes += count;
                 return count;
             } catch (SocketTimeoutException _) {
@@ -217,7 +226,7 @@ public final class OutboundCall implements Closeable {
         try {
             return step.run();
         } catch (NoHttpResponseException | ConnectionClosedException | TruncatedChunkException _) {
-            throw new EOFException("the connection ended before the response was complete");
+            throw new EOFException(INCOMPLETE);
         } catch (HttpException | MalformedChunkCodingException | IllegalArgumentException _) {
             throw new IOException("the response is not HTTP");
         } catch (IOException e) {

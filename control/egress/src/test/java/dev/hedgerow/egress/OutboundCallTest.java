@@ -148,6 +148,15 @@ final class OutboundCallTest {
     }
 
     @Test
+    void responseThatIsCutInsideALineIsIncomplete() throws IOException {
+        for (String cut :
+                List.of(OK + "Content-Type: text/csv\r\n", CHUNKED + "0002\r\nab\r\n00")) {
+            assertThatThrownBy(() -> get(cut, "")).as(cut).hasMessageContaining("ended before");
+        }
+        assertThat(get(OK + "\r\nab", "")).isEqualTo("200 ab");
+    }
+
+    @Test
     void closingDoesNotDrainAnEndlessBody() throws IOException {
         serve(CHUNKED, "1\r\na\r\n");
         var call = new OutboundCall(hosts, ResourceAccount.UNLIMITED);

@@ -103,7 +103,7 @@ final class BoundariesTest {
             onlyIn("org.apache.hc..", "dev.hedgerow.egress..");
 
     @ArchTest
-    static final ArchRule JETTY_IS_KNOWN_TO_THE_SERVER =
+    static final ArchRule JETTY_IS_KNOWN_TO_HTTP =
             onlyIn("org.eclipse.jetty..", "dev.hedgerow.http..");
 
     @ArchTest

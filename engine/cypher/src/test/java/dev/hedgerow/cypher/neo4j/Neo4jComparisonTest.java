@@ -14,8 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,6 +87,44 @@ final class Neo4jComparisonTest {
         assertThat(skipped).isLessThan(compared / 10);
     }
 
+    /**
+     * Sorts the rows of the first reading clauses, which changes no answer. But it keeps Neo4j from
+     * two faulty optimizations: a missing eager operator, and the pruning of a quantified path with
+     * a predicate.
+     */
+    private static String withBarrier(String statement) {
+        Matcher next =
+                Pattern.compile("[{}]| (WITH|RETURN|(DETACH )?DELETE|SET|REMOVE|CREATE|MERGE) ")
+                        .matcher(statement);
+        for (int depth = 0; next.find(); ) {
+            if (next.group(1) == null) {
+                depth += next.group().equals("{") ? 1 : -1;
+            } else if (depth == 0) {
+                return statement.substring(0, next.start())
+                        + " WITH * ORDER BY rand()"
+                        + statement.substring(next.start());
+            }
+        }
+        return statement;
+    }
+
+    @Test
+    void barrierCorrectsKnownFaultsOfNeo4j() {
+        Map.of(
+                        "CREATE (a:B {id: 0}), (b:B {id: 1}), (c:B {id: 2}), (b)-[:R {id: 0}]->(a), (c)-[:R {id: 1}]->(a), (a)-[:R {id: 2}]->(c), (c)-[:R {id: 3}]->(a), (b)-[:R {id: 4}]->(c)",
+                        "MATCH (v:B) MATCH (v) ((x)-[:R]-(y) WHERE x.id >= y.id)+ (w:A|B) WITH w, count(DISTINCT w.id) AS n RETURN n, w.id",
+                        "CREATE (a:B {id: 0}), (b:A {id: 1}), (c:B {id: 2}), (d:B {id: 3}), (d)-[:R {id: 0}]->(a), (d)-[:R {id: 1}]->(b), (a)-[:R {id: 2}]->(b), (b)-[:R {id: 3}]->(a), (b)-[:R {id: 4}]->(c)",
+                        "MATCH (v)-[r:R|S]-(w) DETACH DELETE w RETURN count(*) AS c")
+                .forEach((graph, statement) -> {
+                    var own = new OwnDatabase();
+                    own.load(graph);
+                    neo4j.load(graph);
+                    assertThat(neo4j.answer(withBarrier(statement), graph))
+                            .isEqualTo(own.answer(statement, graph))
+                            .isNotEqualTo(neo4j.answer(statement, graph));
+                });
+    }
+
     private void compare(Random random) {
         List<List<String>> patterns = new RandomStatement(random).graph();
         String graph =
@@ -112,6 +153,12 @@ final class Neo4jComparisonTest {
             if (expected.equals(Database.ERROR)) {
                 // the statement is valid, so this is a limit or a fault of Neo4j
                 System.out.printf("Neo4j fails: %s%n  %.300s%n", statement, neo4j.problem());
+                skipped++;
+                continue;
+            }
+            if (!answer.equals(expected)
+                    && answer.equals(neo4j.answer(withBarrier(statement), graph))) {
+                System.out.println("Neo4j contradicts itself: " + statement);
                 skipped++;
                 continue;
             }

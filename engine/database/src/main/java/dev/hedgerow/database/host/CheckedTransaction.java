@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
 public final class CheckedTransaction implements AutoCloseable {
     private static final int MESSAGE_MAX = 200;
     private static final int COMMANDS_MAX = 1_000;
+
+    /** No erasure, with its commits and rewritten files, begins and succeeds within this time. */
+    private static final Duration SHORT = Duration.ofMillis(1);
+
     private static final String UNMIXED =
             "A transaction changes either rows, or indexes and constraints.";
     private static final String ALONE =
@@ -56,6 +60,7 @@ public final class CheckedTransaction implements AutoCloseable {
     private Optional<Schema> pending = Optional.empty();
     private Command.@Nullable OfDatabase ofDatabase;
     private boolean hasStatement;
+
     private volatile @Nullable HedgerowException ended;
     private Optional<String> firstWrite = Optional.empty();
 
@@ -206,8 +211,16 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** Runs the statement of an auto-commit transaction, and buffers its rows. */
     public QueryAnswer answer(QueryRequest request) {
+        long begun = engine.environment().clock().nanos();
         QueryAnswer answer = watched(() -> transaction.answer(request, writes(request)));
         var _ = answer.command().map(this::begin);
+        if (engine.environment().clock().nanos() - begun > SHORT.toNanos()
+                && answer.committed().isEmpty()
+                && answer.command().isEmpty()) {
+            // An erasure can have overtaken a long read. A point read does not pay for this check.
+            dependencies.add(answer.version().epoch());
+            checkResult();
+        }
         return answer;
     }
 
@@ -331,6 +344,7 @@ public final class CheckedTransaction implements AutoCloseable {
      * The watchdog calls this. An outage or a move ends nothing here: the next request meets it.
      */
     void watch() {
+
         noteTermination();
         try {
             dependencies.check();
@@ -346,7 +360,9 @@ public final class CheckedTransaction implements AutoCloseable {
             ended =
                     HedgerowException.of(
                             Failure.CANCELLED,
-                            "The transaction was terminated, and is rolled back.");
+                            settings.isAutoCommit()
+                                    ? "The statement was terminated."
+                                    : "The transaction was terminated, and is rolled back.");
         }
     }
 
@@ -377,12 +393,29 @@ public final class CheckedTransaction implements AutoCloseable {
                             graph.id(), tx -> access.confirmCommit(tx, graph, at.toString()))
                     .during(work);
         } catch (HedgerowException e) {
-            throw e.failure() == Failure.CANCELLED ? ended().orElse(e) : e;
+            throw e.failure() == Failure.CANCELLED
+                    ? ended().map(reason -> explained(e, reason)).orElse(e)
+                    : e;
         } finally {
             if (isRequest()) {
                 engine.watchdog().remove(this);
             }
         }
+    }
+
+    /**
+     * The batches of an auto-commit statement are not rolled back, and its own error counts them.
+     */
+    private HedgerowException explained(HedgerowException cancelled, HedgerowException reason) {
+        if (!settings.isAutoCommit()) {
+            return reason;
+        }
+        return reason.failure() == Failure.CANCELLED
+                ? cancelled
+                : HedgerowException.of(
+                        reason.failure(),
+                        "%s (%s)".formatted(reason.getMessage(), cancelled.getMessage()),
+                        reason.context());
     }
 
     /**

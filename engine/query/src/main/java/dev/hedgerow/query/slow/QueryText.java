@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
  * statistics, and values can be private.
  */
 public final class QueryText {
-    private static final Pattern LIST = Pattern.compile("\\?(?:, ?\\?)+");
+    /** A greedy quantifier would recurse for each element, and a vector has thousands. */
+    private static final Pattern LIST = Pattern.compile("\\?(?:, ?\\?)++");
 
     private final String text;
     private final StringBuilder result = new StringBuilder();

@@ -103,7 +103,7 @@ final class CsvFiles implements CsvSource {
                 }
             }
         } catch (URISyntaxException _) {
-            // The message of the exception would quote the URL, which can be signed
+            // The message of the exception would quote the URL, which can be signed.
         }
         throw CypherError.EXTERNAL_RESOURCE_FAILED.of(
                 "LOAD CSV needs a URL that begins with file:///, http:// or https://.");
@@ -136,10 +136,11 @@ final class CsvFiles implements CsvSource {
     /** The message omits the user and the query of the URL, which can have secrets. */
     private static RuntimeException failed(URI uri, Exception cause) {
         return CypherError.EXTERNAL_RESOURCE_FAILED.of(
-                "LOAD CSV cannot read %s://%s%.200s: %s"
+                "LOAD CSV cannot read %s://%s%s%.200s: %s"
                         .formatted(
                                 uri.getScheme(),
                                 Objects.requireNonNullElse(uri.getHost(), ""),
+                                uri.getPort() < 0 ? "" : ":" + uri.getPort(),
                                 uri.getPath(),
                                 cause.getMessage()));
     }
@@ -171,7 +172,20 @@ final class CsvFiles implements CsvSource {
                             ? local(uri)
                             : Download.open(uri, hosts, account);
             if (uri.getPath().endsWith(".gz")) {
-                bytes = new GZIPInputStream(bytes);
+                bytes =
+                        new GZIPInputStream(bytes) {
+                            @Override
+                            public int read(byte[] buffer, int offset, int length)
+                                    throws IOException {
+                                int count = super.read(buffer, offset, length);
+                                if (count < 0) {
+                                    // The JDK ignores a failure between two members, so this read
+                                    // repeats it.
+                                    var _ = in.read();
+                                }
+                                return count;
+                            }
+                        };
             }
         }
 

@@ -8,11 +8,13 @@ import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +160,29 @@ final class CypherPortsTest {
 
     @ParameterizedTest
     @EnumSource
+    void vectorOfLiteralsIsOneValueOfTheMessage(Port port) {
+        var ann = Writer.of(port, "vector");
+
+        assertThat(ann.run("CREATE (:V {e: [%s1.0]})".formatted("0.5, ".repeat(10_000)), false))
+                .isEmpty();
+        assertThat(ann.head()).isEqualTo("ann: CREATE (:V {e: [?, …]})");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void revocationDuringABatchNamesTheCommittedBatches(Port port) {
+        var ann = Writer.of(port, "batches");
+
+        String batches =
+                "UNWIND [0, 1000000] AS n CALL (n) { CALL (n) { WITH n WHERE n > 0 %s RETURN count(*) AS rows } UNWIND range(0, n) AS i UNWIND range(0, n) AS j WITH sum(i * j %% 7) AS s CREATE (:Sum {s: s}) } IN TRANSACTIONS OF 1 ROW"
+                        .formatted(ann.revocation());
+
+        assertThat(ann.run(batches, false).orElseThrow())
+                .contains(ann.revoked(), "Transactions committed: 1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void longReadEndsWithItsToken(Port port) {
         var ann = Writer.of(port, "read");
         String endless =
@@ -165,5 +190,39 @@ final class CypherPortsTest {
                         + " UNWIND range(1, 1000000) AS i UNWIND range(1, 1000000) AS j RETURN sum(i % j)";
 
         assertThat(ann.run(endless, true).orElseThrow()).contains(ann.revoked());
+    }
+
+    @Test
+    void longReadThatAnErasureOvertakesHasNoResult() {
+        var ann = Writer.of(Port.REST, "erased");
+        assertThat(ann.run("CREATE (:Person {name: 'secret'})", false)).isEmpty();
+        String graph = "/v1/graphs/" + ann.graph();
+        String id =
+                server.cypher(server.token(), ann.graph(), "main", "MATCH (p) RETURN elementId(p)")
+                        .json()
+                        .at("/rows/0/0")
+                        .asString();
+        files.serve(
+                "/erase",
+                () -> {
+                    String erasure =
+                            server.post(
+                                            graph + "/erase",
+                                            Map.of("type", "Person", "key", List.of(id)))
+                                    .text("id");
+                    assertThat(server.ended(erasure).get("state").asString())
+                            .isEqualTo("succeeded");
+
+                    return 1;
+                });
+
+        assertThat(
+                        ann.run(
+                                        "MATCH (p) LOAD CSV FROM '%s/erase' AS row RETURN p.name"
+                                                .formatted(files.issuer()),
+                                        true)
+                                .orElseThrow())
+                .contains("An erasure has changed")
+                .doesNotContain("secret");
     }
 }
