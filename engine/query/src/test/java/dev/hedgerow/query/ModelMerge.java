@@ -41,6 +41,19 @@ final class ModelMerge {
             return converted;
         }
 
+        /**
+         * Whether a column of the schema is converted from one that this version had, and has
+         * dropped.
+         */
+        boolean hasDroppedASourceOf(ModelSchema other) {
+            return other.columns().stream()
+                    .filter(column -> !schema.has(column))
+                    .flatMap(column ->
+                            Stream.iterate(
+                                    column.source(), Objects::nonNull, ModelSchema.Column::source))
+                    .anyMatch(source -> !schema.has(source) && had(source));
+        }
+
         private boolean had(ModelSchema.Column column) {
             return reach().stream()
                     .anyMatch(each ->

@@ -208,7 +208,7 @@ final class CypherPortsTest {
                     String erasure =
                             server.post(
                                             graph + "/erase",
-                                            Map.of("type", "Person", "key", List.of(id)))
+                                            Map.of("type", "Node", "key", List.of(id)))
                                     .text("id");
                     assertThat(server.ended(erasure).get("state").asString())
                             .isEqualTo("succeeded");
