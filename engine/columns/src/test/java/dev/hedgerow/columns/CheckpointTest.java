@@ -47,8 +47,8 @@ class CheckpointTest {
                 var _ = open.run("main", CREATE);
             }
             // Larger commits cause a scan, and a fast scan needs no checkpoint.
-var _ = open.run("main", "UNWIND range(1, 8000) AS i CREATE (:N {i: i})");
-var _ = open.run("main", "MATCH (n:N {i: 7}) SET n.i = 0");
+            var _ = open.run("main", "UNWIND range(1, 8000) AS i CREATE (:N {i: i})");
+            var _ = open.run("main", "MATCH (n:N {i: 7}) SET n.i = 0");
             var expected = open.run("main", SUM);
             Eventually.holds(() -> assertThat(files()).isNotEmpty());
             open.versions().endCheckpoints();
