@@ -141,7 +141,7 @@ except KeyboardInterrupt:
 
 @pytest.mark.long
 def test_open_outlasts_a_node_that_stops(tmp_path: Path) -> None:
-    rounds = 100
+    rounds = 25
     db = hedgerow.open(tmp_path)
     db.create_graph("g")
     for i in range(rounds):

@@ -21,11 +21,11 @@ final class BoltMutantsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    OpenGraphTest | thirtyConcurrentIndexesAreCreatedBesideWriters | database.host.ChangeRule | return ApplySchema.targets(request.graph()); | return List.of();
-                    BoltTest | concurrentCommandsBesideTransactionsFailNoneAndScanNothing | columns.VersionReader | Tables migrated = | if (view.schema().isOpen()) return null; Tables migrated =
-                    BoltTest | releaseHidesLaterCommitsExceptFromABookmarkOfItsOwnBranch | bolt.session.Bookmarks | parts[2].equals(branch(database)) | true
-                    BoltHostileClientsTest | openTransactionsCountAsRequestsOfTheirToken | bolt.session.Account | var _ = ticket(); | ;
-                    BoltHostileClientsTest | idleTransactionLosesItsLocksAndItsNextRequestFails | bolt.session.LocalTransaction | deadline.min(clock.deadline(context.settings().limits().idle())) | deadline
+                    core.OpenGraphTest | thirtyConcurrentIndexesAreCreatedBesideWriters | database.host.ChangeRule | return ApplySchema.targets(request.graph()); | return List.of();
+                    bolt.BoltTest | concurrentCommandsBesideTransactionsFailNoneAndScanNothing | columns.VersionReader | var batches = | if (isMigrated && view.schema().isOpen()) return Optional.empty(); var batches =
+                    bolt.BoltTest | releaseHidesLaterCommitsExceptFromABookmarkOfItsOwnBranch | bolt.session.Bookmarks | parts[2].equals(branch(database)) | true
+                    bolt.BoltHostileClientsTest | openTransactionsCountAsRequestsOfTheirToken | bolt.session.Account | var _ = ticket(); | ;
+                    bolt.BoltHostileClientsTest | idleTransactionLosesItsLocksAndItsNextRequestFails | bolt.session.LocalTransaction | deadline.min(clock.deadline(context.settings().limits().idle())) | deadline
                     """)
     void testFailsWithoutItsProtection(
             String test,
@@ -35,7 +35,7 @@ final class BoltMutantsTest {
             String after,
             @TempDir Path folder)
             throws Exception {
-        Class<?> subject = Class.forName(getClass().getPackageName() + "." + test);
+        Class<?> subject = Class.forName("dev.hedgerow.server.live." + test);
 
         assertThat(new Mutant(type, before, after).run(subject, method, folder)).isPresent();
     }
