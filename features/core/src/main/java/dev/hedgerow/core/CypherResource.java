@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Cypher over HTTP, and the lists of running and slow queries. A query is a serializable,
@@ -262,7 +263,9 @@ public final class CypherResource {
                                     // A long result ends with its token.
                                     var _ = call.reauthenticate();
                                 }
-                                rows.forEach(row -> lines.line(cells.row(row)));
+                                for (List<@Nullable Object> row : rows) {
+                                    lines.line(cells.row(row));
+                                }
                                 lines.flush();
                             });
             lines.line(QueryLine.of(views.summary(stream, summary)));

@@ -27,7 +27,9 @@ record QueryViews(
         QueryResult.Summary summary = summary(answer);
         var rows = new ArrayList<List<@Nullable Object>>(answer.rows().size());
         var cells = new CellViews(answer.version(), form);
-        answer.rows().forEach(row -> rows.add(cells.row(row)));
+        for (List<@Nullable Object> row : answer.rows()) {
+            rows.add(cells.row(row));
+        }
         return new QueryResult(
                 graph,
                 at,
@@ -46,7 +48,9 @@ record QueryViews(
         return Reply.lines(lines -> {
             lines.line(QueryLine.of(header(answer.commit(), answer.columns(), answer.rows())));
             var cells = new CellViews(answer.version(), form);
-            answer.rows().forEach(row -> lines.line(cells.row(row)));
+            for (List<@Nullable Object> row : answer.rows()) {
+                lines.line(cells.row(row));
+            }
             lines.line(QueryLine.of(summary));
         });
     }

@@ -40,7 +40,7 @@ final class Main {
         var report = new Report(System.out, expectedSkips(selection.tier()));
         Optional<Coverage> coverage =
                 selection.tier() == Tier.ALL ? Optional.of(new Coverage()) : Optional.empty();
-        var options = new ArrayList<>(selection.tier().options());
+        var options = new ArrayList<>(selection.tier().properties());
         coverage.map(Coverage::agent).ifPresent(options::add);
         options.addAll(selection.properties());
 

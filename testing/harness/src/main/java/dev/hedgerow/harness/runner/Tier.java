@@ -21,12 +21,9 @@ enum Tier {
         };
     }
 
-    /** Returns default options for the workers, which the command line overrides. */
-    List<String> options() {
-        // The long random tests run for minutes, in which C2 repays its CPU time.
-        return this == ALL
-                ? List.of("-Dscale=1", "-Dseed=new", "-XX:TieredStopAtLevel=4")
-                : List.of();
+    /** Defaults for the workers; the command line overrides them. */
+    List<String> properties() {
+        return this == ALL ? List.of("-Dscale=1", "-Dseed=new") : List.of();
     }
 
     /** The time budget on two cores, including the build. */
