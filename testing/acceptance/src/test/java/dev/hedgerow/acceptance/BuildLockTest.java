@@ -37,7 +37,7 @@ final class BuildLockTest {
 
     private final List<Process> started = new ArrayList<>();
 
-    @Parameter private String locker;
+    @Parameter private String locker = "";
     @TempDir private Path clone;
 
     @BeforeEach

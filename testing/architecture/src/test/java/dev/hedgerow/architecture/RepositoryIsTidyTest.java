@@ -44,7 +44,6 @@ final class RepositoryIsTidyTest {
         var found = new ArrayList<String>();
         for (Path source : sources()) {
             int lines = Files.readAllLines(source).size();
-            boolean test = source.toString().contains("/src/test/");
             if (lines > FILE_LINES_MAX) {
                 found.add(source + " has " + lines + " lines");
             }
