@@ -2,11 +2,13 @@ package dev.hedgerow.query;
 
 import static dev.hedgerow.query.ModelMerge.base;
 import static dev.hedgerow.query.ModelMerge.best;
+import static dev.hedgerow.query.ModelMerge.cannotExpress;
 import static dev.hedgerow.query.ModelMerge.conflicts;
 import static dev.hedgerow.query.ModelMerge.dispute;
 import static dev.hedgerow.query.ModelMerge.lost;
 import static dev.hedgerow.query.ModelMerge.merged;
 import static dev.hedgerow.query.ModelMerge.settle;
+import static dev.hedgerow.query.ModelMerge.visible;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.CypherExpressions;
@@ -645,16 +647,6 @@ class MergeModelTest {
                     .isEqualTo(visible(version));
         }
 
-        private static List<Map<String, Object>> visible(Version version) {
-            var rows = new ArrayList<Map<String, Object>>();
-            new TreeMap<>(version.rows())
-                    .forEach((key, row) -> {
-                        rows.add(new HashMap<>(row));
-                        rows.getLast().put("name", version.schema().key(key.substring(2, 3)));
-                    });
-            return rows;
-        }
-
         private void merge(String from, String into) {
             if (!from.equals(into)) {
                 merge(from, head(from), into);
@@ -749,11 +741,7 @@ class MergeModelTest {
                     Stream.of(conflicts(rows), lostHere, lostThere)
                             .flatMap(Set::stream)
                             .collect(Collectors.toSet());
-            if (!found.equals(expected)
-                    && (ours.hasDroppedASourceOf(schema) || theirs.hasDroppedASourceOf(schema))) {
-                // The model takes each value of such a column for null on that side, also if the
-                // side has added and dropped the source since the base, or has restored an older
-                // column.
+            if (!found.equals(expected) && cannotExpress(ours, theirs, schema)) {
                 return;
             }
             assertThat(found).hasSameElementsAs(expected);

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -221,5 +222,23 @@ final class ModelMerge {
                     }
                 });
         return row;
+    }
+
+    static List<Map<String, Object>> visible(Version version) {
+        var rows = new ArrayList<Map<String, Object>>();
+        new TreeMap<>(version.rows())
+                .forEach((key, row) -> {
+                    rows.add(new HashMap<>(row));
+                    rows.getLast().put("name", version.schema().key(key.substring(2, 3)));
+                });
+        return rows;
+    }
+
+    /**
+     * The model takes a converted value for null on a side that has dropped its source. That is
+     * wrong if the side has added the source after the base, or has restored an older column.
+     */
+    static boolean cannotExpress(Version ours, Version theirs, ModelSchema merged) {
+        return ours.hasDroppedASourceOf(merged) || theirs.hasDroppedASourceOf(merged);
     }
 }

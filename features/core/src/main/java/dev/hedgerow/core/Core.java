@@ -79,16 +79,7 @@ public final class Core {
         catalog = new GraphResource(engine, authorizer, once, operationResource);
         schemas = new SchemaResource(engine, authorizer, once, catalog, operationResource);
         branches = new BranchResource(engine, authorizer, once, quotas);
-        actions.add(
-                BranchExpiry.KIND,
-                branches.expiry(),
-                (principal, graph, branch) -> {
-                    Actions.requireMain(BranchExpiry.KIND, branch);
-                    String what = "expire branches";
-                    var entry = authorizer.entry(principal, Privilege.ADMINISTER, what, graph);
-                    return new BranchExpiry.Request(
-                            authorizer.checkAllBranches(principal, what, entry).id().value());
-                });
+        actions.add(BranchExpiry.KIND, branches.expiry(), this::expiry);
         commits = new CommitResource(engine, authorizer, once);
         rows = new RowResource(engine, authorizer, once);
         loads = new LoadResource(engine, authorizer, once);
@@ -112,6 +103,14 @@ public final class Core {
                         operationResource,
                         sizes,
                         cluster.map(member -> member.self().toString()));
+    }
+
+    private BranchExpiry.Request expiry(Principal principal, String graph, String branch) {
+        Actions.requireMain(BranchExpiry.KIND, branch);
+        String what = "expire branches";
+        var entry = authorizer.entry(principal, Privilege.ADMINISTER, what, graph);
+        return new BranchExpiry.Request(
+                authorizer.checkAllBranches(principal, what, entry).id().value());
     }
 
     private Optional<String> registered(GraphId graph) {

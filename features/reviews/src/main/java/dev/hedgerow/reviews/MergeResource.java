@@ -408,17 +408,12 @@ final class MergeResource {
             Optional<IdempotencyKey> key,
             MergeRequest.Progress progress) {
         MergeReview requested = request.body();
-        Graph open =
-                authorizer.graph(
-                        principal, Privilege.APPROVE, Source.BRANCH.verb(), request.graph());
+        String action = Source.BRANCH.verb();
+        Graph open = authorizer.graph(principal, Privilege.APPROVE, action, request.graph());
         StoredReview review = reviews.find(open, request.review());
         var _ =
                 authorizer.branch(
-                        principal,
-                        Privilege.APPROVE,
-                        Source.BRANCH.verb(),
-                        request.graph(),
-                        review.into());
+                        principal, Privilege.APPROVE, action, request.graph(), review.into());
         authorizer.checkStorage(principal);
         // The checks and the merge must use the same decisions.
         var decisions = reviews.decisions(open, review);

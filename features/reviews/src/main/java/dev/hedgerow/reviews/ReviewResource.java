@@ -36,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -369,56 +370,47 @@ public final class ReviewResource {
         Principal principal = call.principal();
         authorizer.checkChanges(principal, action);
         Graph open = authorizer.graph(principal, Privilege.READ, action, graph);
+        Function<Transaction, String> work =
+                tx -> {
+                    StoredReview review =
+                            ReviewStore.find(tx, open.id(), id)
+                                    .orElseThrow(() -> missing(open, id))
+                                    .requireOpen();
+                    if (!action.equals(CLOSE_REVIEW)
+                            || !writesSource(tx, principal, open, review)) {
+                        var _ =
+                                authorizer.branch(
+                                        principal, Privilege.APPROVE, action, graph, review.into());
+                    }
+                    store(tx, principal, open, change.apply(tx, new Changed(open.id(), review)));
+                    audit.changed(tx, principal, action, open, id);
+                    return id;
+                };
         String act = "%s %s %s %s".formatted(action, open.id(), id, arguments);
-        var _ =
-                once.of(open.id())
-                        .execute(
-                                call,
-                                act,
-                                tx -> {
-                                    StoredReview review =
-                                            ReviewStore.find(tx, open.id(), id)
-                                                    .orElseThrow(() -> missing(open, id));
-                                    var _ = review.requireOpen();
-                                    boolean own =
-                                            action.equals(CLOSE_REVIEW)
-                                                    && open.findBranch(tx, review.from())
-                                                            .filter(from ->
-                                                                    Authorizer.allows(
-                                                                            principal,
-                                                                            Privilege.WRITE,
-                                                                            open.entry(),
-                                                                            from))
-                                                            .isPresent();
-                                    if (!own) {
-                                        var _ =
-                                                authorizer.branch(
-                                                        principal,
-                                                        Privilege.APPROVE,
-                                                        action,
-                                                        graph,
-                                                        review.into());
-                                    }
-                                    StoredReview next =
-                                            change.apply(tx, new Changed(open.id(), review));
-                                    if (next.state() == State.RETURNED
-                                            || (next.state() == State.CLOSED
-                                                    && !review.author()
-                                                            .equals(principal.actor()))) {
-                                        ReviewNotes.hold(
-                                                tx,
-                                                open.id(),
-                                                review.from(),
-                                                Optional.of(principal.actor()));
-                                    }
-                                    if (next.state() == State.RETURNED) {
-                                        ReviewNotes.putApprovals(tx, open.id(), id, List.of());
-                                    }
-                                    ReviewStore.put(tx, events, open.id(), next);
-                                    audit.changed(tx, principal, action, open, id);
-                                    return id;
-                                });
+        var _ = once.of(open.id()).execute(call, act, work);
         return view(open, find(open, id), Optional.empty(), true);
+    }
+
+    private static boolean writesSource(
+            Transaction tx, Principal principal, Graph graph, StoredReview review) {
+        return graph.findBranch(tx, review.from())
+                .filter(from -> Authorizer.allows(principal, Privilege.WRITE, graph.entry(), from))
+                .isPresent();
+    }
+
+    /**
+     * A review that somebody else has returned or closed holds its branch back from automatic
+     * merges.
+     */
+    private void store(Transaction tx, Principal principal, Graph graph, StoredReview review) {
+        if (review.state() == State.RETURNED
+                || (review.state() == State.CLOSED && !review.author().equals(principal.actor()))) {
+            ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
+        }
+        if (review.state() == State.RETURNED) {
+            ReviewNotes.putApprovals(tx, graph.id(), review.id(), List.of());
+        }
+        ReviewStore.put(tx, events, graph.id(), review);
     }
 
     /** Ends a review after the merge of its branches, unless it has ended otherwise. */
