@@ -444,20 +444,12 @@ final class MergeResource {
                 };
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
 
-        Consumer<Transaction> guard =
-                authorizer
-                        .guard(principal, open, review.into())
-                        .ofReview()
-                        .andThen(tx ->
-                                new Approvals(core)
-                                        .require(
-                                                tx,
-                                                principal,
-                                                open,
-                                                review,
-                                                commit,
-                                                digest.get(),
-                                                gate.reason()));
+        var approvals = new Approvals(core);
+        Consumer<Transaction> approved =
+                tx ->
+                        approvals.require(
+                                tx, principal, open, review, commit, digest.get(), gate.reason());
+        var guard = authorizer.guard(principal, open, review.into()).ofReview().andThen(approved);
         return ConflictViews.written(
                 open,
                 merge.into(),
