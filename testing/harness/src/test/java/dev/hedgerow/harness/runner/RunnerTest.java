@@ -123,7 +123,7 @@ final class RunnerTest {
     void failureIsPrintedWithItsSeed() throws IOException {
         assertThat(passes(Assertion.class)).isFalse();
         assertThat(printed())
-                .contains("\"expected\"", "seed 4711", "Slowest classes", "budget is 600 s")
+                .contains("\"expected\"", "seed 4711", "Slowest classes", "budget is 480 s")
                 .endsWith("1 passed, 1 failed, 0 skipped\n");
     }
 
