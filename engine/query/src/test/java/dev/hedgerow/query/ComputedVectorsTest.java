@@ -17,9 +17,11 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.operations.Operations;
@@ -31,7 +33,11 @@ import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.EmbeddingServer;
 import dev.hedgerow.testsupport.TestStores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +70,7 @@ final class ComputedVectorsTest {
     private final EmbeddingServer server = new EmbeddingServer();
     private final Operations operations = new Operations(store, environment);
     @TempDir Path folder;
+    @TempDir Path copies;
     private long budget = 16 << 20;
     private String prefix = "";
     private Models models = Models.NONE;
@@ -79,6 +86,7 @@ final class ComputedVectorsTest {
     /** Like a new process: nothing is in memory. */
     private void restart() {
         stop();
+        folder = copy(folder);
         models =
                 Models.of(
                         ModelSettings.parse(
@@ -108,6 +116,30 @@ final class ComputedVectorsTest {
                         environment);
         runner = new OperationsRunner(operations, queries.operationTypes(), 2, Failpoints.none());
         runner.start(new Ids(environment).instance(), 1);
+    }
+
+    /**
+     * The threads of the previous instance live on, and must not append to the files of the next.
+     */
+    private Path copy(Path from) {
+        try {
+            Path to = Files.createTempDirectory(copies, "files");
+            for (String graphId : DurableFiles.names(from)) {
+                if (GraphId.matches(graphId)) {
+                    Path files = Files.createDirectory(to.resolve(graphId));
+                    for (String name : DurableFiles.names(from.resolve(graphId))) {
+                        try {
+                            Files.copy(from.resolve(graphId, name), files.resolve(name));
+                        } catch (NoSuchFileException _) {
+                            // The previous instance has deleted it meanwhile.
+                        }
+                    }
+                }
+            }
+            return to;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void stop() {
