@@ -480,7 +480,8 @@ public final class LiveServer implements AutoCloseable {
             }
             environment.clock().sleep(Duration.ofMillis(10));
         }
-        throw new IllegalStateException(operation + " does not end");
+        throw new IllegalStateException(
+                "An operation does not end: " + get("/v1/operations/" + operation).body());
     }
 
     /** Warms the graph. */
