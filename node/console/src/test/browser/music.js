@@ -112,7 +112,7 @@ await step("the grid shows types and relationships", async () => {
 await step("a review groups equal changes, names the ends of edges and marks what a deletion would lose", async () => {
     await page.goto(link(`/g/music/reviews/${review.id}`));
     await page
-        .locator(".change-group", { hasText: "price changed on 20 Employee" })
+        .locator(".change-group", { hasText: "price becomes 2.5 on 20 Employee" })
         .getByText("Show 17 more")
         .waitFor();
     await page.getByRole("button", { name: /^Playlist Playlist number 5,.* to Track Track number 5,/ }).waitFor();

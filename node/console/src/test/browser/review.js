@@ -245,7 +245,7 @@ await step("a reviewer leaves a group out by keyboard", async () => {
     await api("POST", "/v1/graphs/memory/branches", { name: "dev" });
     await memory(
         "dev",
-        `MATCH (f) SET f.text = 'It is a large airport', f.e = [i IN range(1, 40) | i * 0.25]
+        `MATCH (f) SET f.text = 'It is a large airport', f.e = [i IN range(1, 40) | i / 64.0]
         CREATE (:A {name: '<b>good</b>'})-[:KNOWS]->(:B {name: 'bad'}) FOREACH (i IN range(1, 25) | CREATE (:C {id: i}))`,
     );
     const { id } = await api("POST", "/v1/graphs/memory/reviews", { from: "dev" });
@@ -255,7 +255,7 @@ await step("a reviewer leaves a group out by keyboard", async () => {
     await page.getByRole("button", { name: "Show 22 more" }).press("Enter");
     await page.getByRole("link", { name: "25", exact: true }).waitFor();
     await page.getByRole("button", { name: "vector(40)" }).press("Enter");
-    await page.getByRole("dialog").getByText("9.75").waitFor();
+    await page.getByRole("dialog").getByText("0.609375").waitFor();
     await page.keyboard.press("Escape");
     await page.getByRole("link", { name: "bad", exact: true }).press("x");
     await page.keyboard.type("Not true");
