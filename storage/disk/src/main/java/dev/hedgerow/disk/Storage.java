@@ -28,6 +28,14 @@ public interface Storage extends AutoCloseable {
     /** A cursor that sees every batch written before its creation. */
     Cursor cursor();
 
+    /**
+     * A cursor for the keys below {@code end}; it may report later keys too. A seek of an unbounded
+     * cursor steps over all deletion markers up to the next live key, however far that is.
+     */
+    default Cursor cursorBefore(byte[] end) {
+        return cursor();
+    }
+
     /** A cursor for large scans. It does not replace cached blocks. */
     default Cursor sequentialCursor() {
         return cursor();

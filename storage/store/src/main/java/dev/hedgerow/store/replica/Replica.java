@@ -234,7 +234,7 @@ public final class Replica implements AutoCloseable {
         } else {
             versions.edit(
                     batch,
-                    (at, all) -> edits.forEach(edit -> VersionEdit.apply(edit, at, loads, all)));
+                    all -> edits.forEach(edit -> VersionEdit.apply(edit, storage, loads, all)));
         }
     }
 

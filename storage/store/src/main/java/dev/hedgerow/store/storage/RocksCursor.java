@@ -2,7 +2,9 @@ package dev.hedgerow.store.storage;
 
 import dev.hedgerow.disk.Storage;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
@@ -11,6 +13,7 @@ import org.rocksdb.Status;
 final class RocksCursor implements Storage.Cursor {
     private final RocksStorage storage;
     private final RocksIterator iterator;
+    private final List<AbstractNativeReference> owned;
     private boolean open = true;
     private boolean missed;
 
@@ -20,7 +23,11 @@ final class RocksCursor implements Storage.Cursor {
     /** The current key, decoded on demand. */
     private byte @Nullable [] key;
 
-    RocksCursor(RocksStorage storage, RocksIterator iterator) {
+    /**
+     * @param owned native objects that the iterator refers to, which are closed after it
+     */
+    RocksCursor(RocksStorage storage, RocksIterator iterator, List<AbstractNativeReference> owned) {
+        this.owned = owned;
         this.storage = storage;
         this.iterator = iterator;
     }
@@ -106,6 +113,7 @@ final class RocksCursor implements Storage.Cursor {
         if (open) {
             open = false;
             iterator.close();
+            owned.forEach(AbstractNativeReference::close);
             storage.end();
         }
     }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
@@ -200,6 +201,13 @@ public final class RocksStorage implements Storage {
     }
 
     @Override
+    public Cursor cursorBefore(byte[] end) {
+        var bound = new Slice(end);
+        var how = new ReadOptions().setIterateUpperBound(bound);
+        return cursor(how, List.of(how, bound));
+    }
+
+    @Override
     public Cursor cursorInMemory() {
         return cursor(inMemory);
     }
@@ -220,9 +228,13 @@ public final class RocksStorage implements Storage {
     }
 
     private Cursor cursor(ReadOptions how) {
+        return cursor(how, List.of());
+    }
+
+    private Cursor cursor(ReadOptions how, List<AbstractNativeReference> owned) {
         begin();
         try {
-            return new RocksCursor(this, rocks.newIterator(how));
+            return new RocksCursor(this, rocks.newIterator(how), owned);
         } catch (RuntimeException | Error e) {
             end();
             throw e;

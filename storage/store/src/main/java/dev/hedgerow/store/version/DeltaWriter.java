@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +65,10 @@ public final class DeltaWriter {
      *
      * @param edits adds these changes, from a view that garbage collection does not change
      */
-    public void edit(Batch batch, BiConsumer<Storage.Cursor, Batch> edits) {
+    public void edit(Batch batch, Consumer<Batch> edits) {
         lock.lock();
-        try (var at = storage.cursor()) {
-            edits.accept(at, batch);
+        try {
+            edits.accept(batch);
             write(batch, DeltaWriter::isVersion, Long.MAX_VALUE);
         } finally {
             lock.unlock();
@@ -104,10 +104,12 @@ public final class DeltaWriter {
         batch.writes().stream().filter(matters).forEach(each -> left.put(each.key(), each));
         do {
             lock.lock();
-            try (var at = storage.cursor()) {
+            try {
                 var out = new Batch();
                 for (long bytes = 0; bytes < partBytes && !left.isEmpty(); ) {
-                    bytes += new History(at, takeKey(left), out).write();
+                    try (var at = versionsOf(storage, left.firstKey())) {
+                        bytes += new History(at, takeKey(left), out).write();
+                    }
                 }
                 if (left.isEmpty()) {
                     batch.writes().stream().filter(matters.negate()).forEach(out::add);
@@ -117,6 +119,14 @@ public final class DeltaWriter {
                 lock.unlock();
             }
         } while (!left.isEmpty());
+    }
+
+    /**
+     * A cursor that ends with the versions of a stored key. An unbounded one would make writes into
+     * a deleted range quadratic: each seek steps over all deletion markers of that range.
+     */
+    static Storage.Cursor versionsOf(Storage storage, byte[] stored) {
+        return storage.cursorBefore(StorageFormat.afterVersions(stored));
     }
 
     /** Removes the writes of the first key, and returns them, the oldest first. */

@@ -55,43 +55,52 @@ public sealed interface VersionEdit {
 
     /** Adds the effect of such a write to a batch. Garbage collection must not run meanwhile. */
     static void apply(
-            EntryLog.Versioned write, Storage.Cursor at, BulkLoadRegistry loads, Batch batch) {
+            EntryLog.Versioned write, Storage storage, BulkLoadRegistry loads, Batch batch) {
         for (byte[] each :
                 new MessageReader(StorageFormat.payload(write.value())).all(MessageReader::bytes)) {
             switch (decode(each)) {
                 case Insert(var version, byte[] stored) ->
                         batch.put(StorageFormat.versioned(write.key(), version), stored);
                 case Erase(var upTo) ->
-                        erase(StorageFormat.versioned(write.key(), upTo), at, loads, batch);
+                        erase(StorageFormat.versioned(write.key(), upTo), storage, loads, batch);
                 case Rewrite(var version, var value) ->
-                        rewrite(StorageFormat.versioned(write.key(), version), value, at, batch);
+                        rewrite(
+                                StorageFormat.versioned(write.key(), version),
+                                value,
+                                storage,
+                                batch);
             }
         }
     }
 
-    private static void erase(
-            byte[] newest, Storage.Cursor at, BulkLoadRegistry loads, Batch batch) {
+    private static void erase(byte[] newest, Storage storage, BulkLoadRegistry loads, Batch batch) {
         CommitTimestamp upTo = StorageFormat.stamp(newest);
-        for (at.seek(newest); at.valid() && StorageFormat.sameKey(at.key(), newest); at.next()) {
-            if (VersionScan.isCommitted(at, loads, upTo)) {
-                batch.delete(at.key());
+        try (var at = DeltaWriter.versionsOf(storage, newest)) {
+            for (at.seek(newest);
+                    at.valid() && StorageFormat.sameKey(at.key(), newest);
+                    at.next()) {
+                if (VersionScan.isCommitted(at, loads, upTo)) {
+                    batch.delete(at.key());
+                }
             }
         }
     }
 
     private static void rewrite(
-            byte[] version, Optional<byte[]> value, Storage.Cursor at, Batch batch) {
-        at.seek(version);
-        if (at.valid() && Arrays.equals(at.key(), version)) {
-            batch.put(
-                    version,
-                    StorageFormat.isImported(at.valueHead())
-                            ? StorageFormat.imported(value, StorageFormat.load(at))
-                            : StorageFormat.isLoaded(at.valueHead())
-                                    ? value.map(StorageFormat::loaded)
-                                            .orElse(StorageFormat.LOADED_DELETED)
-                                    : value.map(StorageFormat::value)
-                                            .orElse(StorageFormat.DELETED));
+            byte[] version, Optional<byte[]> value, Storage storage, Batch batch) {
+        try (var at = DeltaWriter.versionsOf(storage, version)) {
+            at.seek(version);
+            if (at.valid() && Arrays.equals(at.key(), version)) {
+                batch.put(
+                        version,
+                        StorageFormat.isImported(at.valueHead())
+                                ? StorageFormat.imported(value, StorageFormat.load(at))
+                                : StorageFormat.isLoaded(at.valueHead())
+                                        ? value.map(StorageFormat::loaded)
+                                                .orElse(StorageFormat.LOADED_DELETED)
+                                        : value.map(StorageFormat::value)
+                                                .orElse(StorageFormat.DELETED));
+            }
         }
     }
 }

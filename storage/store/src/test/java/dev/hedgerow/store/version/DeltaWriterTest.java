@@ -18,10 +18,15 @@ import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.load.LoadRecord;
+import dev.hedgerow.store.log.EntryLog;
 import dev.hedgerow.store.log.StorageFormat;
+import dev.hedgerow.store.storage.RocksStorage;
 import java.io.ByteArrayOutputStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +37,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class DeltaWriterTest {
     private static final Subspace SPACE = new Subspace(100, "test");
@@ -96,13 +103,52 @@ final class DeltaWriterTest {
                 }
                 switch (action) {
                     case 0 -> writer.collect(batch);
-                    case 1, 2 -> writer.edit(batch, (_, _) -> {});
+                    case 1, 2 -> writer.edit(batch, _ -> {});
                     default -> writer.append(batch);
                 }
                 deltas += assertEqual(storage, model);
             }
         }
         assertThat(deltas).isGreaterThan(Scale.of(4_000));
+    }
+
+    /** A graph that returns to a cell is written into the range that its departure has deleted. */
+    @Test
+    void editsOfADeletedRangeDoNotStepOverItsDeletionMarkers(@TempDir Path folder) {
+        var stamp = new CommitTimestamp(1_000);
+        try (var storage = new RocksStorage(folder, 256 << 20)) {
+            var markers = new Batch();
+            for (int i = 0; i < 100_000; i++) {
+                markers.delete(StorageFormat.versioned(SPACE.key(i), stamp));
+            }
+            storage.write(markers);
+            var loads = new BulkLoadRegistry();
+            byte[] value = StorageFormat.value(bytes(10));
+            List<byte[]> edits =
+                    Stream.of(new VersionEdit.Erase(stamp), new VersionEdit.Insert(stamp, value))
+                            .map(VersionEdit::encode)
+                            .toList();
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            long begin = threads.getCurrentThreadCpuTime();
+            new DeltaWriter(storage, loads)
+                    .edit(
+                            new Batch(),
+                            batch -> {
+                                for (int i = 0; i < 1_000; i++) {
+                                    VersionEdit.apply(
+                                            new EntryLog.Versioned(
+                                                    SPACE.key(i), stamp, VersionEdit.stored(edits)),
+                                            storage,
+                                            loads,
+                                            batch);
+                                }
+                            });
+            // unbounded cursors take 200 million steps, which is tens of seconds
+            assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - begin))
+                    .isLessThan(Duration.ofSeconds(2));
+            assertThat(storage.read(StorageFormat.versioned(SPACE.key(999), stamp)))
+                    .contains(value);
+        }
     }
 
     private byte[] known(NavigableMap<byte[], byte[]> model) {
