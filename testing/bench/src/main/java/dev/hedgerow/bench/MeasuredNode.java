@@ -68,7 +68,7 @@ public final class MeasuredNode implements AutoCloseable {
     }
 
     /** The time from the start of the process until it accepted requests. */
-    double startMillis() {
+    public double startMillis() {
         return startMillis;
     }
 

@@ -4,11 +4,19 @@ import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.MeasuredNode;
 import dev.hedgerow.bench.Report;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** One node of this build against one of another distribution. */
 public record BuildsBench(Optional<Path> before) implements Benchmark {
+    private static final int STARTS = 20;
+    private static final int WARM_UP_STARTS = 2;
+
     @Override
     public String name() {
         return "builds";
@@ -28,6 +36,35 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
             report.line("%s", now.against(baseline, Requests.COMMIT, 100));
             report.line("%s", now.against(baseline, Requests.CREATE, 10));
         }
+        report.line("%s", starts(folder, before.get()));
+    }
+
+    /** Restarts both nodes in turns. The first rounds write their class archives. */
+    private static String starts(Path folder, Path baseline) {
+        double[] own = new double[STARTS];
+        double[] other = new double[STARTS];
+        for (int round = -WARM_UP_STARTS; round < STARTS; round++) {
+            int place = Math.max(round, 0);
+            for (boolean isOwn : round % 2 == 0 ? List.of(true, false) : List.of(false, true)) {
+                try (var node =
+                        isOwn
+                                ? MeasuredNode.start(folder.resolve("own"))
+                                : MeasuredNode.start(
+                                        baseline, folder.resolve("before"), Map.of())) {
+                    (isOwn ? own : other)[place] = node.startMillis();
+                }
+            }
+        }
+        return String.format(
+                Locale.ROOT,
+                "START: %.0f ms against %.0f ms; %.2fx the time",
+                median(Arrays.stream(own)),
+                median(Arrays.stream(other)),
+                median(IntStream.range(0, STARTS).mapToDouble(round -> own[round] / other[round])));
+    }
+
+    private static double median(DoubleStream values) {
+        return values.sorted().toArray()[STARTS / 2];
     }
 
     private static Side prepare(MeasuredNode node) {
