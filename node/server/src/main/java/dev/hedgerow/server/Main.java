@@ -135,7 +135,11 @@ public final class Main {
                             "library",
                             () -> Stores.loadLibrary(files.libraries()));
             var settings =
-                    new Server.Settings(buildVersion(), Limits.DEFAULT, hosts(configuration));
+                    new Server.Settings(
+                            buildVersion(),
+                            Limits.DEFAULT,
+                            hosts(configuration),
+                            managed.map(_ -> configuration.data()));
             new Main(
                             configuration,
                             managed,

@@ -28,6 +28,7 @@ import dev.hedgerow.server.trace.OtlpTracer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,8 +66,10 @@ public final class Server implements AutoCloseable {
 
     /**
      * @param hosts the names that a request can have in its {@code Host}; empty allows all
+     * @param managed the directory, if programs have opened the node with it
      */
-    public record Settings(String version, Limits limits, Set<String> hosts) {}
+    public record Settings(
+            String version, Limits limits, Set<String> hosts, Optional<Path> managed) {}
 
     public Server(
             NodeConfiguration configuration,
@@ -114,7 +117,13 @@ public final class Server implements AutoCloseable {
         routes.add(gateway.link());
         routes.addAll(sessions().redirects());
         routes.addAll(
-                new McpRoute(gateway.routes(), restContext, settings.version(), world).routes());
+                new McpRoute(
+                                gateway.routes(),
+                                restContext,
+                                settings.version(),
+                                world,
+                                settings.managed())
+                        .routes());
         return new Routes(routes);
     }
 

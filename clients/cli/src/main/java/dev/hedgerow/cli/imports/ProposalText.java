@@ -12,6 +12,7 @@ import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.RowProblem;
+import dev.hedgerow.kernel.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -226,10 +227,7 @@ final class ProposalText {
         String options =
                 problem.examples().stream()
                         .map(type -> column + "=" + type)
-                        .map(word ->
-                                word.matches("[\\w./=-]+")
-                                        ? word
-                                        : "'" + word.replace("'", "'\\''") + "'")
+                        .map(ShellWords::quoted)
                         .collect(Collectors.joining(" or --ref ", "--ref ", ""));
         return "%s may refer to %s; it stays a property without %s"
                 .formatted(problem.column(), String.join(" or ", problem.examples()), options);

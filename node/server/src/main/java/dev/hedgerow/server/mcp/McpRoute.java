@@ -26,6 +26,7 @@ import io.modelcontextprotocol.modern.server.McpTransportResponse;
 import io.modelcontextprotocol.spec.McpSchema;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,18 +48,25 @@ public final class McpRoute {
     private final RestContext rest;
     private final String version;
     private final Environment environment;
+    private final Optional<Path> directory;
     private final McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
     private volatile @Nullable Servers servers;
 
     /**
      * @param routes the REST API, whose routes the tools use
+     * @param directory of a managed node
      */
     public McpRoute(
-            List<HttpRoute> routes, RestContext rest, String version, Environment environment) {
+            List<HttpRoute> routes,
+            RestContext rest,
+            String version,
+            Environment environment,
+            Optional<Path> directory) {
         this.routes = List.copyOf(routes);
         this.rest = rest;
         this.version = version;
         this.environment = environment;
+        this.directory = directory;
     }
 
     private record Servers(ToolSet tools, CurrentServer current, ClassicServer classic) {}
@@ -167,7 +175,8 @@ public final class McpRoute {
                         call.token().orElseThrow(),
                         call.key(),
                         call.origin(),
-                        principal.credential().address());
+                        principal,
+                        directory);
         var context = McpTransportContext.create(Map.of(ToolSet.CALLER, caller));
         JsonRpc.JSONRPCMessage message;
         try {

@@ -2,6 +2,7 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.http.LocalRequests;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.rest.RestContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,25 @@ record ToolCall(
         return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
+    /**
+     * A command for the caller's user that runs as printed, also when the node is that of a
+     * directory.
+     *
+     * @param arguments shell words, for example {@code review show memory rv_1}
+     */
+    String command(String arguments) {
+        return "hedgerow "
+                + arguments
+                + caller.directory()
+                        .map(path -> " --open " + ShellWords.quoted(path.toString()))
+                        .orElse("");
+    }
+
+    /** The address of a review in the console. */
+    String link(String graph, String reviewId) {
+        return "%s/g/%s/reviews/%s".formatted(caller.origin(), encoded(graph), reviewId);
+    }
+
     /** The argument {@code graph}. */
     String graph() {
         return text("graph");
@@ -74,7 +94,7 @@ record ToolCall(
     private Map<String, String> headers() {
         var headers = new LinkedHashMap<String, String>();
         headers.put("authorization", "Bearer " + caller.token());
-        headers.put(RestContext.CLIENT, caller.address());
+        headers.put(RestContext.CLIENT, caller.principal().credential().address());
         optional(KEY).or(caller::key).ifPresent(key -> headers.put("idempotency-key", key));
 
         return headers;

@@ -1,11 +1,13 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.ControlCharacters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import io.modelcontextprotocol.common.McpTransportContext;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +30,14 @@ final class ToolSet {
      * @param token the bearer token
      * @param key the idempotency key of the request, for a call without one
      * @param origin scheme, host and port with which the caller reaches this node, for links
+     * @param directory of a managed node, for commands
      */
-    record Caller(String token, Optional<String> key, String origin, String address) {}
+    record Caller(
+            String token,
+            Optional<String> key,
+            String origin,
+            Principal principal,
+            Optional<Path> directory) {}
 
     /** A tool with its code. */
     record Tool(ToolDescription description, ToolFunction function) {}

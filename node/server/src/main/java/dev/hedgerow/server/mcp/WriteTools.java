@@ -316,17 +316,13 @@ final class WriteTools {
             content.put("commit", commit);
             return new Content(content);
         }
-        content.put(
-                "link",
-                "%s/g/%s/reviews/%s"
-                        .formatted(
-                                call.caller().origin(),
-                                ToolCall.encoded(String.valueOf(review.get("graph"))),
-                                review.get("id")));
+        String graph = String.valueOf(review.get("graph"));
+        String id = String.valueOf(review.get("id"));
+        content.put("link", call.link(graph, id));
         content.put(
                 "next_step",
-                "Your token may not write to this branch. Tell the user that the request waits at `link`, or with: hedgerow review show %s %s"
-                                .formatted(review.get("graph"), review.get("id"))
+                "Your token may not write to this branch. Tell the user that the request waits at `link`, or with: "
+                        + call.command("review show %s %s".formatted(graph, id))
                         + (ReadTools.list(preview, CONFLICTS).isEmpty()
                                 ? ""
                                 : ". Only a reviewer decides its conflicts, so `take` and `resolutions` were not used: to resolve them yourself, merge `into` into your branch, and call merge again."));

@@ -208,7 +208,7 @@ public final class LiveServer implements AutoCloseable {
                 new Server(
                         configuration,
                         files,
-                        new Server.Settings("1", limits, Set.of()),
+                        new Server.Settings("1", limits, Set.of(), Optional.empty()),
                         Environment.system());
         environment = server.environment();
         try {

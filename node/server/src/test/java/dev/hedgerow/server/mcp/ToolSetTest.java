@@ -3,6 +3,8 @@ package dev.hedgerow.server.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -19,7 +21,13 @@ class ToolSetTest {
     @CsvSource({"list_queries, UNAVAILABLE", "run_query, OUTCOME_UNKNOWN"})
     void onlyAToolThatWritesHasAnUnknownOutcome(String name, Failure expected) {
         var tools = new ToolSet(new LocalRequests(List.of()), Environment.system().clock());
-        var caller = new ToolSet.Caller("token", Optional.empty(), "", "");
+        var caller =
+                new ToolSet.Caller(
+                        "token",
+                        Optional.empty(),
+                        "",
+                        Principal.ofNode("a", "a", "t", Privilege.WRITE),
+                        Optional.empty());
         var lost =
                 new ToolSet.Tool(
                         tools.find(name, caller).orElseThrow().description(),
