@@ -10,10 +10,9 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.RowDefinition.ComputedVector;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import dev.hedgerow.search.SearchIndexes;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +48,7 @@ public final class GraphVersion {
      * @param texts of these rows; read lazily
      */
     public record MissingVectors(
-            EntityType type, ComputedVector property, long rows, Supplier<Stream<String>> texts) {}
+            EmbeddedProperty property, long rows, Supplier<Stream<String>> texts) {}
 
     /**
      * The memory of a version. Counting takes time, so derived versions add the growth of their
@@ -125,17 +124,11 @@ public final class GraphVersion {
     public List<MissingVectors> missingVectors() {
         var all = new ArrayList<MissingVectors>();
         Map<VectorFill.Slot, VectorFill.Gaps> columns = fill == null ? Map.of() : fill.gaps();
-        columns.forEach((slot, gaps) ->
-                schema().find(slot.type())
-                        .ifPresent(type -> {
-                            for (ComputedVector each : type.shape().computedVectors()) {
-                                if (each.vector().number() == slot.vector() && gaps.count() > 0) {
-                                    all.add(
-                                            new MissingVectors(
-                                                    type, each, gaps.count(), gaps::missingTexts));
-                                }
-                            }
-                        }));
+        columns.forEach((slot, gaps) -> {
+            if (gaps.count() > 0 && schema().embedded().contains(slot.property())) {
+                all.add(new MissingVectors(slot.property(), gaps.count(), gaps::missingTexts));
+            }
+        });
         return all;
     }
 

@@ -1,14 +1,11 @@
 package dev.hedgerow.columns;
 
-import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.vector.VectorFill;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -42,18 +39,9 @@ public final class VersionVectors {
         listener = onMissing;
     }
 
-    /** Whether any type has a vector that the node computes. */
+    /** Whether a schema has a vector that the node computes. */
     public static boolean isNeeded(Schema schema) {
-        return hasAny(schema.nodes()) || hasAny(schema.edges());
-    }
-
-    private static boolean hasAny(List<? extends EntityType> types) {
-        for (EntityType type : types) {
-            if (!type.shape().computedVectors().isEmpty()) {
-                return true;
-            }
-        }
-        return false;
+        return !schema.embedded().isEmpty();
     }
 
     /** Whether a version has every vector that a view has for its texts. */
@@ -102,9 +90,9 @@ public final class VersionVectors {
         GraphVersion version = first;
         VectorFill fill;
         do {
-            fill = VectorFill.of((GraphTables) version.tables(), version.fill(), view, models);
+            fill = VectorFill.of(version.tables(), version.fill(), view, models);
             GraphVersion grown = next.apply(version, fill);
-            version = grown.withFill(fill.in((GraphTables) grown.tables()));
+            version = grown.withFill(fill.in(grown.tables()));
         } while (fill.isPartial());
         return version;
     }

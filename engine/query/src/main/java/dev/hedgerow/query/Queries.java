@@ -20,6 +20,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
@@ -33,6 +34,7 @@ import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.Breakage;
 import dev.hedgerow.query.embedding.EmbedOperation;
 import dev.hedgerow.query.embedding.EmbeddingQueue;
+import dev.hedgerow.query.embedding.StoppableAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.store.Store;
@@ -165,6 +167,38 @@ public final class Queries {
 
     private float[] embed(String text, Optional<String> model, ResourceAccount account) {
         return models.require(model).embed(List.of(text), Model.Purpose.QUERY, account).getFirst();
+    }
+
+    /**
+     * The vector of a search text, outside of a query.
+     *
+     * @throws HedgerowException those of {@link #requireModel} and {@link Model#embed};
+     *     DEADLINE_EXCEEDED
+     */
+    public float[] embed(String text, Optional<String> model, String owner, Duration timeout) {
+        Deadline deadline = clock.deadline(timeout);
+        Runnable check =
+                () -> {
+                    if (deadline.passed(clock)) {
+                        throw HedgerowException.of(
+                                Failure.DEADLINE_EXCEEDED,
+                                "The embedding model '%s' did not answer within %,d ms. Try again, or allow more time."
+                                        .formatted(
+                                                models.require(model).name(), timeout.toMillis()));
+                    }
+                };
+        return scheduler.run(
+                owner,
+                "",
+                deadline,
+                account -> embed(text, model, new StoppableAccount(account, check)));
+    }
+
+    /**
+     * @throws HedgerowException INVALID_REQUEST unless {@link #hasModel}
+     */
+    public void requireModel(Optional<String> name) {
+        var _ = models.require(name);
     }
 
     /** Whether the node has the named embedding model, or any model if the name is empty. */

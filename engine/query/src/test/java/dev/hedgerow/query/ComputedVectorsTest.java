@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.offset;
 
 import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.VectorValue;
@@ -29,6 +30,7 @@ import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Vector;
+import dev.hedgerow.search.Metric;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.EmbeddingServer;
@@ -42,6 +44,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +55,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A computed vector is that of the row's text in every version, and no row stores it. */
 @Timeout(240)
@@ -62,6 +64,8 @@ final class ComputedVectorsTest {
             node Note { id: I64 @key  title: String?  body: String?  views: I64?  v: Vector(6)? %s }
             edge Cites: Note -> Note { title: String?  body: String?  v: Vector(6)? %<s }
             """;
+    private static final String OPEN =
+            Schemas.OPEN + "node Note { v: Any? %s }\nedge Cites { v: Any? %<s }";
     private static final List<String> BRANCHES = List.of("main", "a", "b");
 
     private final Environment environment = Environment.system();
@@ -73,6 +77,7 @@ final class ComputedVectorsTest {
     @TempDir Path copies;
     private long budget = 16 << 20;
     private String prefix = "";
+    private boolean isOpen;
     private Models models = Models.NONE;
     private @Nullable OperationsRunner runner;
     private Graphs graphs = new Graphs(store, environment);
@@ -172,11 +177,75 @@ final class ComputedVectorsTest {
                 .rows();
     }
 
+    private void useOpenGraph() {
+        isOpen = true;
+        graph =
+                graphs.create(
+                        new CreateGraph("default", "open", schema("body", ""), "g.pg", "ann"));
+    }
+
+    /**
+     * @param source empty for no computed vectors
+     */
+    private String schema(String source, String model) {
+        if (isOpen) {
+            return OPEN.formatted(
+                    source.isEmpty()
+                            ? "@index(kind: vector)"
+                            : "@index(kind: vector, embed: \"%s\"%s)".formatted(source, model));
+        }
+        return SCHEMA.formatted(
+                source.isEmpty() ? "" : "@embed(\"%s\"%s)".formatted(source, model));
+    }
+
+    /** Only the index has the vectors, so the distances from two points stand for them. */
+    private void checkOpen(ViewAddress at, boolean isComplete) {
+        String source;
+        try (GraphView view = graph.view(at)) {
+            source =
+                    view.schema().embedded().stream()
+                            .map(each -> "x." + each.source())
+                            .findFirst()
+                            .orElse("null");
+        }
+        String query =
+                """
+                CALL () {
+                  MATCH (x:Note) RETURN x, null AS distance UNION ALL MATCH ()-[x]->() RETURN x, null AS distance
+                  UNION ALL
+                  UNWIND [{labels: ['Note'], properties: ['v']}, {types: ['Cites'], properties: ['v']}] AS target
+                  CALL hedgerow.search.vector(target, [1, 3, 7, 17, 41, 97], {limit: 5000, exact: true}) YIELD entity, distance
+                  RETURN entity AS x, distance
+                }
+                WITH x, max(distance) AS distance
+                RETURN DISTINCT %s, distance, x.v IS NOT NULL OR 'v' IN keys(x)
+                """
+                        .formatted(source);
+        for (List<@Nullable Object> row : run(at, query)) {
+            assertThat(row.get(2)).as("%s at %s", row, at).isEqualTo(false);
+            if (!(row.get(0) instanceof String text) || text.isEmpty()) {
+                assertThat(row.get(1)).as("%s at %s", row, at).isNull();
+            } else if (isComplete || row.get(1) != null) {
+                double expected =
+                        Metric.COSINE.distance(
+                                new float[] {1, 3, 7, 17, 41, 97},
+                                EmbeddingServer.vector(prefix + text));
+                assertThat((Double) row.get(1))
+                        .as("%s at %s", text, at)
+                        .isCloseTo(expected, offset(1e-6));
+            }
+        }
+    }
+
     private ViewAddress await(ViewAddress at) {
         return queries.awaitVectors(graph, at, Duration.ofMinutes(1), true);
     }
 
     private void check(ViewAddress at, boolean isComplete) {
+        if (isOpen) {
+            checkOpen(at, isComplete);
+            return;
+        }
         String source;
         try (GraphView view = graph.view(at)) {
             NodeType note = view.schema().node("Note").orElseThrow();
@@ -204,8 +273,16 @@ final class ComputedVectorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {16 << 20, 150_000})
-    void vectorsFollowTheirTextsThroughRandomHistories(long memory) {
+    @org.junit.jupiter.params.provider.CsvSource({
+        "16000000, false",
+        "150000, false",
+        "16000000, true",
+        "150000, true"
+    })
+    void vectorsFollowTheirTextsThroughRandomHistories(long memory, boolean open) {
+        if (open) {
+            useOpenGraph();
+        }
         var random = new Random(Seeds.next());
         budget = memory;
         restart();
@@ -214,7 +291,7 @@ final class ComputedVectorsTest {
                 "UNWIND range(0, 1100) AS i CREATE (:Note {id: i, title: 'i', body: left('aeiouaeiou', i % 11)})");
         BRANCHES.subList(1, 3).forEach(name -> graph.createBranch(CreateBranch.of(name, "ann")));
         var states = new ArrayList<ViewAddress>();
-        for (int step = 0; step < Scale.of(300); step++) {
+        for (int step = 0; step < Scale.of(open ? 150 : 300); step++) {
             String branch = BRANCHES.get(random.nextInt(BRANCHES.size()));
             act(random, branch);
             states.add(new ViewAddress.AtTimestamp(branch, graph.head(branch)));
@@ -265,19 +342,17 @@ final class ComputedVectorsTest {
                 var _ = graph.revertTo(MergeRequest.RevertTo.of(branch, earlier, "ann"), _ -> {});
             }
             case 7 -> {
-                String mark =
-                        List.of(
-                                        "",
-                                        "@embed(\"title\")",
-                                        "@embed(\"body\")",
-                                        "@embed(\"body\", model: \"m\")")
-                                .get(random.nextInt(4));
+                int choice = random.nextInt(4);
+                String changed =
+                        schema(
+                                List.of("", "title", "body", "body").get(choice),
+                                choice == 3 ? ", model: \"m\"" : "");
                 var _ =
                         store.transact(tx ->
                                 graph.changeSchema(
                                         tx,
                                         branch,
-                                        Schemas.parse("g.pg", SCHEMA.formatted(mark)),
+                                        Schemas.parse("g.pg", changed),
                                         Optional.empty(),
                                         "ann"));
             }
@@ -285,6 +360,16 @@ final class ComputedVectorsTest {
                 prefix = List.of("", "u").get(random.nextInt(2));
                 restart();
             }
+            case 9 ->
+                    run(
+                            head,
+                            (isOpen
+                                            ? "MATCH (n {id: %d}) "
+                                                    + (random.nextBoolean()
+                                                            ? "SET n:Note"
+                                                            : "REMOVE n:Note SET n.body = " + text)
+                                            : "MATCH (n:Note {id: %d}) SET n.title = " + text)
+                                    .formatted(id));
             default -> run(head, "MERGE (n:Note {id: %d}) SET n.body = %s".formatted(id, text));
         }
     }
@@ -377,6 +462,52 @@ final class ComputedVectorsTest {
                     .filteredOn(text -> view.vector("m", text, 6).isPresent())
                     .containsExactly("key", "old", "new");
         }
+    }
+
+    @Test
+    void branchesShareTheVectorsOfAForkPointThatNobodyHasRead() {
+        useOpenGraph();
+        restart();
+        stop();
+        run(ViewAddress.MAIN, "UNWIND range(1, 3000) AS i CREATE (:Note {id: i, body: 'a'})");
+        run(ViewAddress.MAIN, "RETURN 1");
+        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new Vector(new float[256])));
+        long before = queries.bytes();
+        for (int i = 0; i < 4; i++) {
+            var _ = graph.createBranch(CreateBranch.of("b" + i, "ann"));
+            run(new ViewAddress.Head("b" + i), "CREATE (:Note {id: 0, body: 'a'})");
+        }
+        long vectors = 3000L * 256 * Float.BYTES;
+        assertThat(queries.bytes() - before).isBetween(vectors, 3 * vectors);
+    }
+
+    @Test
+    void openGraphKeepsItsComputedVectorsOutOfRows() {
+        useOpenGraph();
+        restart();
+        run(
+                ViewAddress.MAIN,
+                "CREATE (:Note {id: 1, body: 'a'}), (:Note {id: 2, body: 'e', v: [0, 0, 1, 0, 0, 1]})");
+        var _ = await(ViewAddress.MAIN);
+        String nearest =
+                " CALL hedgerow.search.vector({labels: ['Note'], properties: ['v']}, [0, 0, 1, 0, 0, 1]) YIELD entity RETURN collect(entity.id)";
+        assertThat(server.texts()).containsExactly("a");
+        assertThat(
+                        run(
+                                ViewAddress.MAIN,
+                                "MATCH (n {id: 1}) SET n += {views: 1} CREATE (m:Copy) SET m = n RETURN keys(n), keys(m)"))
+                .containsExactly(Collections.nCopies(2, List.of("body", "id", "views")));
+        assertThat(run(ViewAddress.MAIN, nearest)).containsExactly(List.of(List.of(2L, 1L)));
+        assertThat(
+                        run(
+                                ViewAddress.MAIN,
+                                "MATCH (n:Note) SET n.body = 'o' WITH count(*) AS changed"
+                                        + nearest))
+                .containsExactly(List.of(List.of(2L)));
+        run(ViewAddress.MAIN, "MATCH (n:Note) REMOVE n.v");
+        check(await(ViewAddress.MAIN), true);
+        graphs.storeVectors(graph.id(), 0, "m", Map.of("garbage", new Vector(new float[6])));
+        assertThat(graphs.sweepVectors(graph.id(), _ -> {}, _ -> {})).isOne();
     }
 
     @Test

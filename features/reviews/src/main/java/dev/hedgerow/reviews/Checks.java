@@ -16,8 +16,8 @@ import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.LabelRule;
-import dev.hedgerow.schema.RowDefinition.ComputedVector;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import dev.hedgerow.schema.SchemaStep;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,8 +127,8 @@ public final class Checks {
         return names;
     }
 
-    private static List<String> names(Schema schema, ComputedVector computed) {
-        String property = computed.vector().name();
+    private static List<String> names(Schema schema, EmbeddedProperty computed) {
+        String property = computed.vector();
         return Stream.concat(
                         Stream.of(property),
                         SchemaRules.labelRules(schema).stream()
@@ -160,7 +160,7 @@ public final class Checks {
                                                         each.vector().number(),
                                                         each.source().number(),
                                                         each.model()),
-                                                names(schema, each))));
+                                                names(schema, EmbeddedProperty.of(type, each)))));
         return all;
     }
 

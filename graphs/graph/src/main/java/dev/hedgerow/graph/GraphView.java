@@ -154,6 +154,7 @@ public final class GraphView implements AutoCloseable {
      * when it was opened.
      *
      * @param model identifies the function from texts to vectors
+     * @param dimensions 0 for any
      */
     public Optional<Vector> vector(String model, String text, int dimensions) {
         return StoredVectors.find(open.now(), context.id(), model, text, dimensions);

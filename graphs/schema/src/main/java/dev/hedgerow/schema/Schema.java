@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.schema.language.SystemTypes;
+import dev.hedgerow.search.IndexOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,61 @@ public final class Schema {
     private final Map<String, List<EdgeType>> edgesByName = new HashMap<>();
 
     private final Map<Integer, List<EdgeType>> declarations = new LinkedHashMap<>();
+    private final List<EmbeddedProperty> embedded;
+
+    /**
+     * Vectors that the node computes from a text property: an optional vector with {@code @embed},
+     * or those of an open graph's index with the option {@code embed}.
+     *
+     * @param labels an entity needs one of these labels or types; sorted
+     * @param model empty for the default model of the node
+     * @param dimensions 0 for those of the model
+     */
+    public record EmbeddedProperty(
+            boolean isOfNodes,
+            List<String> labels,
+            String vector,
+            String source,
+            Optional<String> model,
+            int dimensions) {
+        public EmbeddedProperty {
+            labels = labels.stream().sorted().toList();
+        }
+
+        public static EmbeddedProperty of(EntityType type, RowDefinition.ComputedVector computed) {
+            return new EmbeddedProperty(
+                    type instanceof NodeType,
+                    List.of(type.declaredName()),
+                    computed.vector().name(),
+                    computed.source().name(),
+                    computed.model(),
+                    computed.dimensions());
+        }
+
+        /** Empty for a rule that computes no vectors. */
+        public static Optional<EmbeddedProperty> of(LabelRule rule) {
+            Map<String, String> settings = rule.options().settings();
+            return Optional.ofNullable(settings.get(IndexOptions.EMBED))
+                    .map(source ->
+                            new EmbeddedProperty(
+                                    rule.isOfNodes(),
+                                    rule.labels(),
+                                    rule.properties().getFirst(),
+                                    source,
+                                    Optional.ofNullable(settings.get(IndexOptions.MODEL)),
+                                    rule.options().vectors().dimensions()));
+        }
+
+        /** Whether an entity with these labels, or this single type, gets a vector. */
+        public boolean covers(Set<String> others) {
+            return labels.stream().anyMatch(others::contains);
+        }
+
+        /** For messages: {@code Article}, or {@code Article|Note}. */
+        public String owner() {
+            return String.join("|", labels);
+        }
+    }
 
     /**
      * @param version counted from 1
@@ -56,6 +113,20 @@ public final class Schema {
         nodes.forEach(this::enter);
         this.edges = named(edges);
         this.edges.forEach(this::enter);
+        this.embedded =
+                Stream.<EntityType>concat(this.nodes.stream(), this.edges.stream())
+                        .flatMap(Schema::embeddedIn)
+                        .distinct()
+                        .toList();
+    }
+
+    /** The vectors that the node computes for the rows of a stored type. */
+    public static Stream<EmbeddedProperty> embeddedIn(EntityType type) {
+        return Stream.concat(
+                type.shape().computedVectors().stream()
+                        .map(each -> EmbeddedProperty.of(type, each)),
+                type.constraints().stream()
+                        .flatMap(each -> each.labelRule().flatMap(EmbeddedProperty::of).stream()));
     }
 
     private void enter(NodeType type) {
@@ -103,6 +174,11 @@ public final class Schema {
      */
     public boolean isOpen() {
         return !nodes.isEmpty() && OpenRow.isOpen(nodes.getFirst());
+    }
+
+    /** The vectors that the node computes. */
+    public List<EmbeddedProperty> embedded() {
+        return embedded;
     }
 
     /** The indexes, constraints and merge policies of an open graph; those of nodes first. */

@@ -155,6 +155,8 @@ public final class Main {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopped)));
             server.serve();
             server.node().warmUp(server.environment());
+            managed.ifPresent(start ->
+                    start.rememberModel(configuration.data(), server.node().core().queries()));
         } catch (RuntimeException | Error e) {
             server.http().close();
             throw e;

@@ -3,9 +3,11 @@ package dev.hedgerow.server;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeOption;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
  * other variable and no file applies.
  *
  * @param settings by the keys of {@link NodeOption}, and {@code heap}, which the launcher has
- *     applied
+ *     applied, and {@link FolderModel#SETTING}
  */
 record ManagedStart(Map<String, String> settings) {
     static final String FLAG = "--managed";
@@ -29,8 +31,10 @@ record ManagedStart(Map<String, String> settings) {
             return Optional.empty();
         }
         String json = environment.getOrDefault("HEDGEROW_MANAGED", "{}");
-        return Optional.of(
-                new ManagedStart(JsonMapper.shared().readerForMapOf(String.class).readValue(json)));
+        Map<String, String> given =
+                JsonMapper.shared().readerForMapOf(String.class).readValue(json);
+        Path data = new ManagedStart(Map.of()).configuration(flags).data();
+        return Optional.of(new ManagedStart(new FolderModel(data).applied(given)));
     }
 
     /**
@@ -46,7 +50,11 @@ record ManagedStart(Map<String, String> settings) {
                         Failure.INVALID_CONFIGURATION,
                         "A managed node cannot have the setting '%s': leave it out".formatted(key));
             }
-            if (!key.equals("heap")) {
+            if (key.equals(FolderModel.SETTING)) {
+                if (!value.equals(FolderModel.NONE)) {
+                    flags.add("--%s=%s".formatted(FolderModel.MODELS, value));
+                }
+            } else if (!key.equals("heap")) {
                 flags.add("--%s=%s".formatted(key, value));
             }
         });
@@ -64,6 +72,12 @@ record ManagedStart(Map<String, String> settings) {
                     "A managed node runs alone, on loopback and without TLS. For anything else, start it with 'hedgerow up'");
         }
         return read;
+    }
+
+    /** See {@link FolderModel#remember}. */
+    void rememberModel(Path data, Queries queries) {
+        Optional.ofNullable(settings.get(FolderModel.SETTING))
+                .ifPresent(model -> new FolderModel(data).remember(model, queries));
     }
 
     /** What a holder learns, as one line of JSON. */

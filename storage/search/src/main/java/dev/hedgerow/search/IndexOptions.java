@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -35,9 +36,17 @@ public record IndexOptions(
     /** The candidates that HNSW tracks while it inserts a vector. */
     public static final String EF_CONSTRUCTION = "ef_construction";
 
-    public static final List<String> OF_TEXTS = List.of(ANALYZER);
-    public static final List<String> OF_VECTORS = List.of(METRIC, DIMENSIONS, M, EF_CONSTRUCTION);
+    /** The text property from which the node computes the vectors, in an open graph. */
+    public static final String EMBED = "embed";
 
+    /** The model for {@link #EMBED}. Without it, the node's default. */
+    public static final String MODEL = "model";
+
+    public static final List<String> OF_TEXTS = List.of(ANALYZER);
+    public static final List<String> OF_VECTORS =
+            List.of(METRIC, DIMENSIONS, M, EF_CONSTRUCTION, EMBED, MODEL);
+
+    private static final int NAME_MAX = 200;
     private static final Map<String, String> DEFAULTS =
             Map.of(
                     ANALYZER,
@@ -86,6 +95,14 @@ public record IndexOptions(
                         "there is no %s '%.100s', only %s"
                                 .formatted(name, value, String.join(", ", known)));
             }
+        } else if (name.equals(EMBED) || name.equals(MODEL)) {
+            if (value.isEmpty()
+                    || value.length() > NAME_MAX
+                    || value.chars().anyMatch(Character::isISOControl)) {
+                throw new IllegalArgumentException(
+                        "%s is a name of 1 to %d characters, without control characters"
+                                .formatted(name, NAME_MAX));
+            }
         } else if (!value.matches("[1-9][0-9]{0,5}")
                 || Integer.parseInt(value) > MAXIMA.getOrDefault(name, 0)) {
             throw new IllegalArgumentException(
@@ -96,6 +113,17 @@ public record IndexOptions(
         changed.put(name, value);
         changed.remove(name, DEFAULTS.get(name));
         return new IndexOptions(changed, otherLabels, filters);
+    }
+
+    /** What is wrong with the embedding settings of an index on a property. */
+    public Optional<String> problemOfEmbed(String property) {
+        if (settings.containsKey(MODEL) && !settings.containsKey(EMBED)) {
+            return Optional.of("a model needs the option embed, which names the text property");
+        }
+        return property.equals(settings.get(EMBED))
+                ? Optional.of(
+                        "embed names the text property, so the index needs another name for its vectors, such as embedding")
+                : Optional.empty();
     }
 
     /** A setting, or its default. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -82,19 +83,27 @@ public final class McpCommand {
                             paramLabel = "SETTING=VALUE",
                             description =
                                     "With --open: a setting of the node, or heap; can be repeated")
-                    @Nullable Map<String, String> settings)
+                    @Nullable Map<String, String> given,
+            @Option(
+                            names = "--embedding-model",
+                            paramLabel = "NAME",
+                            description =
+                                    "With --open: the model for searches by meaning, which the directory remembers; none forgets it")
+                    Optional<String> model)
             throws IOException {
+        Map<String, String> settings = new HashMap<>(given == null ? Map.of() : given);
+        model.ifPresent(each -> settings.put("embedding-model", each));
         if (name.isEmpty() && branches.isPresent()) {
             throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
         }
-        if (session.isSignedIn() && settings == null) {
+        if (session.isSignedIn() && settings.isEmpty()) {
             return relayForUser(new AgentTokens(session, name.orElse("mcp"), branches));
         }
-        Optional<ManagedNode> node = session.managed(settings == null ? Map.of() : settings);
-        if (node.isEmpty() && (name.isPresent() || settings != null)) {
+        Optional<ManagedNode> node = session.managed(settings);
+        if (node.isEmpty() && (name.isPresent() || !settings.isEmpty())) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "--set needs --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
+                    "--set and --embedding-model need --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
         }
         return name.isEmpty()
                 ? relay(session.node().mcp())

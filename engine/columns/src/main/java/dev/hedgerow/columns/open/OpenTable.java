@@ -11,7 +11,10 @@ import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.ColumnType;
 import dev.hedgerow.columns.table.KeyIndex;
+import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.TablesDirectory;
+import dev.hedgerow.columns.vector.ComputedColumn;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -22,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -207,9 +211,52 @@ record OpenTable(
                 : exists(id - HASHES) ? IntStream.of((int) (id - HASHES)) : IntStream.empty();
     }
 
-    OpenTable withColumns(Set<String> names, ChunkTarget target) {
-        return new OpenTable(
-                layout, fixed, identities, properties.withColumns(names, target), index);
+    /** The same rows with the columns that the indexes of a schema need. */
+    OpenTable migrated(Set<String> indexed, List<EmbeddedProperty> embedded, ChunkTarget target) {
+        return with(
+                properties
+                        .withColumns(indexed, target)
+                        .withComputed(
+                                embedded,
+                                each ->
+                                        properties
+                                                .computed()
+                                                .getOrDefault(each, Column.computed())));
+    }
+
+    private OpenTable with(PropertyColumns other) {
+        return new OpenTable(layout, fixed, identities, other, index);
+    }
+
+    /** A row with a value of its own in the index's property needs no computed vector. */
+    ComputedColumn computed(EmbeddedProperty embedded) {
+        return new ComputedColumn(
+                0,
+                embedded,
+                Objects.requireNonNull(properties.computed().get(embedded)),
+                chunks(),
+                chunk ->
+                        List.of(
+                                fixed.codes().chunks().source(chunk),
+                                properties.source(embedded.source(), chunk),
+                                properties.source(embedded.vector(), chunk)),
+                row ->
+                        exists(row)
+                                        && embedded.covers(labels(row))
+                                        && properties.get(row, embedded.vector()) == null
+                                        && properties.get(row, embedded.source())
+                                                instanceof String text
+                                ? text
+                                : "");
+    }
+
+    /** See {@link Tables#withComputed}. A table whose vectors stay is shared. */
+    OpenTable withComputed(Function<ComputedColumn, Column> change) {
+        PropertyColumns next =
+                properties.withComputed(
+                        List.copyOf(properties.computed().keySet()),
+                        each -> change.apply(computed(each)));
+        return next.computed().equals(properties.computed()) ? this : with(next);
     }
 
     OpenTable in(ChunkFile file) {
@@ -236,6 +283,9 @@ record OpenTable(
         for (Column column : properties.columns().values()) {
             growth += column.growth();
         }
+        for (Column column : properties.computed().values()) {
+            growth += column.growth();
+        }
         return growth;
     }
 
@@ -249,6 +299,7 @@ record OpenTable(
         identities.measure(visitor);
         properties.columns().values().forEach(column -> column.measure(visitor));
         properties.rest().measure(visitor);
+        properties.computed().values().forEach(column -> column.measure(visitor));
         index.measure(visitor);
     }
 
@@ -265,10 +316,14 @@ record OpenTable(
         TablesDirectory.names(out, properties.columns().keySet());
         properties.columns().values().forEach(column -> TablesDirectory.column(out, column));
         TablesDirectory.column(out, properties.rest());
+        properties.computed().values().forEach(column -> TablesDirectory.column(out, column));
         TablesDirectory.section(out, index.write());
     }
 
-    static OpenTable read(ByteBuffer in, ChunkFile file) {
+    /**
+     * @param embedded in the order in which the table had them
+     */
+    static OpenTable read(ByteBuffer in, ChunkFile file, List<EmbeddedProperty> embedded) {
         var labels = new LabelSets(Dictionary.read(TablesDirectory.section(in)));
         int[] counts = ChunkFormat.INTEGERS.read(TablesDirectory.section(in), file);
         var chunks = new LinkedHashMap<String, int[]>();
@@ -287,7 +342,11 @@ record OpenTable(
                 .forEach(name ->
                         columns.put(name, TablesDirectory.column(in, ColumnType.ANY, file)));
         var properties =
-                new PropertyColumns(columns, TablesDirectory.column(in, ColumnType.ANY, file));
+                new PropertyColumns(
+                                columns, TablesDirectory.column(in, ColumnType.ANY, file), Map.of())
+                        .withComputed(
+                                embedded,
+                                _ -> TablesDirectory.column(in, ColumnType.COMPUTED, file));
         return new OpenTable(
                 new Layout(labels, counts, chunks),
                 fixed,

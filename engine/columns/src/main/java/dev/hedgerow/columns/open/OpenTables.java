@@ -7,17 +7,21 @@ import dev.hedgerow.columns.table.Adjacency;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.TablesDirectory;
+import dev.hedgerow.columns.vector.ComputedColumn;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,8 +64,8 @@ public final class OpenTables implements Tables {
     public OpenTables migrated(Schema other, ChunkTarget target) {
         return new OpenTables(
                 other,
-                nodes.withColumns(indexed(other, true), target),
-                relationships.withColumns(indexed(other, false), target),
+                nodes.migrated(indexed(other, true), embedded(other, true), target),
+                relationships.migrated(indexed(other, false), embedded(other, false), target),
                 retired,
                 links);
     }
@@ -72,6 +76,14 @@ public final class OpenTables implements Tables {
                 .filter(rule -> rule.isOfNodes() == ofNodes && rule.kind().hasIndex())
                 .flatMap(rule -> rule.properties().stream())
                 .collect(Collectors.toSet());
+    }
+
+    /** Files have the columns in this order, which does not depend on that of the rules. */
+    private static List<EmbeddedProperty> embedded(Schema schema, boolean ofNodes) {
+        return schema.embedded().stream()
+                .filter(each -> each.isOfNodes() == ofNodes)
+                .sorted(Comparator.comparing(EmbeddedProperty::toString))
+                .toList();
     }
 
     OpenTable table(boolean ofNodes) {
@@ -119,6 +131,23 @@ public final class OpenTables implements Tables {
     }
 
     @Override
+    public List<ComputedColumn> computed() {
+        return schema.embedded().stream()
+                .map(each -> table(each.isOfNodes()).computed(each))
+                .toList();
+    }
+
+    @Override
+    public OpenTables withComputed(Function<ComputedColumn, Column> change) {
+        return new OpenTables(
+                schema,
+                nodes.withComputed(change),
+                relationships.withComputed(change),
+                retired,
+                links);
+    }
+
+    @Override
     public OpenTables in(ChunkFile file) {
         return map(table -> table.in(file), lists -> lists.in(file));
     }
@@ -148,9 +177,9 @@ public final class OpenTables implements Tables {
 
     /** The tables of a file, from the result of {@link #write}. */
     public static OpenTables read(Schema schema, ByteBuffer in, ChunkFile file) {
-        OpenTable nodes = OpenTable.read(in, file);
-        OpenTable relationships = OpenTable.read(in, file);
-        OpenTable retired = OpenTable.read(in, file);
+        OpenTable nodes = OpenTable.read(in, file, embedded(schema, true));
+        OpenTable relationships = OpenTable.read(in, file, embedded(schema, false));
+        OpenTable retired = OpenTable.read(in, file, List.of());
         var links = new LinkedHashMap<String, Links>();
         TablesDirectory.names(in).forEach(cluster -> links.put(cluster, Links.read(in, file)));
         return new OpenTables(schema, nodes, relationships, retired, links);

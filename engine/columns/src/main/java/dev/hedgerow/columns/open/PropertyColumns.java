@@ -4,12 +4,15 @@ import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns by name. A name that has one is never read from {@code rest}.
  * @param rest for each row, a map of its other properties
+ * @param computed the vectors of the indexes that embed a text. They are no properties of the rows,
+ *     so no query or write sees them.
  */
-record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
+record PropertyColumns(
+        NavigableMap<String, Column> columns, Column rest, Map<EmbeddedProperty, Column> computed) {
     /** Further names get a column only for an index. */
     static final int COLUMNS_MAX = 128;
 
@@ -27,7 +33,7 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
     private static final int STEP_BYTES = 1 << 20;
 
     static PropertyColumns empty() {
-        return new PropertyColumns(new TreeMap<>(), Column.sparse());
+        return new PropertyColumns(new TreeMap<>(), Column.sparse(), Map.of());
     }
 
     @Nullable Object get(int row, String name) {
@@ -36,6 +42,11 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
             return column.get(row);
         }
         return rest.get(row) instanceof Map<?, ?> others ? others.get(name) : null;
+    }
+
+    /** See {@link Column#source}. */
+    Object source(String name, int chunk) {
+        return columns.getOrDefault(name, rest).source(chunk);
     }
 
     /** All properties of a row, sorted by name. */
@@ -61,7 +72,15 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
     PropertyColumns withColumns(Set<String> names, ChunkTarget target) {
         var all = new TreeMap<>(columns);
         names.forEach(name -> all.computeIfAbsent(name, _ -> extracted(name, target)));
-        return new PropertyColumns(all, rest);
+        return new PropertyColumns(all, rest, computed);
+    }
+
+    /** The same properties with computed vectors for exactly these, in their order. */
+    PropertyColumns withComputed(
+            List<EmbeddedProperty> embedded, Function<EmbeddedProperty, Column> vectors) {
+        var all = new LinkedHashMap<EmbeddedProperty, Column>();
+        embedded.forEach(each -> all.put(each, vectors.apply(each)));
+        return new PropertyColumns(columns, rest, all);
     }
 
     private Column extracted(String name, ChunkTarget target) {
@@ -86,7 +105,9 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
     PropertyColumns map(UnaryOperator<Column> change) {
         var all = new TreeMap<>(columns);
         all.replaceAll((_, column) -> change.apply(column));
-        return new PropertyColumns(all, change.apply(rest));
+        var vectors = new LinkedHashMap<>(computed);
+        vectors.replaceAll((_, column) -> change.apply(column));
+        return new PropertyColumns(all, change.apply(rest), vectors);
     }
 
     /**
@@ -98,6 +119,10 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
         private final Map<String, TreeMap<Integer, @Nullable Object>> changes =
                 new LinkedHashMap<>();
         private final TreeMap<Integer, @Nullable Object> rest = new TreeMap<>();
+
+        /** The rows whose texts have changed, with null for their computed vectors. */
+        private final Map<EmbeddedProperty, TreeMap<Integer, @Nullable Object>> outdated =
+                new LinkedHashMap<>();
 
         Editor(PropertyColumns old) {
             this.old = old;
@@ -121,6 +146,13 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
                     changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, null);
                 }
             }
+            old.computed.forEach((embedded, vectors) -> {
+                if (!Objects.equals(
+                                before.get(embedded.source()), properties.get(embedded.source()))
+                        && vectors.has(row)) {
+                    outdated.computeIfAbsent(embedded, _ -> new TreeMap<>()).put(row, null);
+                }
+            });
             Object after = others.isEmpty() ? null : others;
             if (!Objects.equals(after, old.rest.get(row))) {
                 rest.put(row, after);
@@ -134,8 +166,12 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
                         each.getKey(),
                         Objects.requireNonNull(columns.get(each.getKey())).with(values, check));
             }
+            Map<EmbeddedProperty, Column> computed =
+                    outdated.isEmpty() ? old.computed : new LinkedHashMap<>(old.computed);
+            outdated.forEach((embedded, rows) ->
+                    computed.computeIfPresent(embedded, (_, vectors) -> vectors.with(rows, check)));
             return new PropertyColumns(
-                    columns, rest.isEmpty() ? old.rest : old.rest.with(rest, check));
+                    columns, rest.isEmpty() ? old.rest : old.rest.with(rest, check), computed);
         }
     }
 }

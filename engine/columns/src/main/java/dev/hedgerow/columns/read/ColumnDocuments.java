@@ -43,6 +43,11 @@ public abstract class ColumnDocuments implements Documents {
                         .scan();
     }
 
+    /** The vector of an entity that has no value in the property, if the graph has computed one. */
+    protected @Nullable Object computed(long entity) {
+        return null;
+    }
+
     @Override
     public final String id(long entity) {
         return index.isOfNodes() ? graph.nodeId(entity) : graph.relationshipId(entity);
@@ -65,7 +70,8 @@ public abstract class ColumnDocuments implements Documents {
 
     @Override
     public final float @Nullable [] vector(long entity) {
-        Object value = readers.getFirst().get(entity);
+        Object own = readers.getFirst().get(entity);
+        Object value = own == null ? computed(entity) : own;
         return value instanceof FloatList floats
                 ? floats.toFloats()
                 : VectorValue.coordinates(value);

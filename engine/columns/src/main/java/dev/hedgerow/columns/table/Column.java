@@ -60,7 +60,7 @@ public final class Column {
         this.growth = growth;
         this.index = index;
         this.type = type;
-        this.isSparse = type.equals(ColumnType.ANY);
+        this.isSparse = type.equals(ColumnType.ANY) || type.equals(ColumnType.COMPUTED);
         this.dictionary = dictionary;
         this.chunks = chunks;
     }
@@ -68,6 +68,11 @@ public final class Column {
     /** A sparse column without values. */
     public static Column sparse() {
         return new Column(ColumnType.ANY, new Dictionary(), Paged.empty());
+    }
+
+    /** A sparse column for computed vectors, which keep their marks in files. */
+    public static Column computed() {
+        return new Column(ColumnType.COMPUTED, new Dictionary(), Paged.empty());
     }
 
     boolean isSparse() {
@@ -135,6 +140,11 @@ public final class Column {
         return isSparse && number >= chunks.size()
                 ? NO_ROWS
                 : Objects.requireNonNull(chunks.get(number));
+    }
+
+    /** Whether a row has a value. It does not read a large one from its file. */
+    public boolean has(int row) {
+        return chunk(row).has(row & Chunk.MASK);
     }
 
     /** The value in the form of storage, or null. */

@@ -33,6 +33,9 @@ public record ColumnType(ValueType type) {
      */
     public static final ColumnType ANY = new ColumnType(new ValueType.OpenMap());
 
+    /** The type of a sparse column that has only computed vectors, of any dimension. */
+    public static final ColumnType COMPUTED = new ColumnType(new ValueType.VectorOf(0));
+
     /**
      * In a file, a single value of a sparse column is a map with this name, which no property has.
      */

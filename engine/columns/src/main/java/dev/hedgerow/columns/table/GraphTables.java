@@ -2,6 +2,8 @@ package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.columns.vector.ComputedColumn;
+import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.Schema;
@@ -155,6 +157,21 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
     @Override
     public GraphTables with(List<Change> changes, Runnable check) {
         return TableEditor.apply(this, changes, check);
+    }
+
+    @Override
+    public List<ComputedColumn> computed() {
+        return Stream.<EntityTable>concat(nodes.stream(), edges.stream())
+                .flatMap(table ->
+                        table.type().shape().computedVectors().stream()
+                                .map(each -> ComputedVectors.column(table, each)))
+                .toList();
+    }
+
+    @Override
+    public GraphTables withComputed(Function<ComputedColumn, Column> change) {
+        return ComputedVectors.mapped(
+                this, (table, each) -> change.apply(ComputedVectors.column(table, each)));
     }
 
     @Override

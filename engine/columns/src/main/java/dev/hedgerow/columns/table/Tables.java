@@ -2,11 +2,13 @@ package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.columns.vector.ComputedColumn;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.Schema;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.function.Function;
 
 /** The contents of one version of a graph, typed or open. Immutable. */
 public interface Tables {
@@ -33,6 +35,12 @@ public interface Tables {
 
     /** Appends the directory of tables that have all their chunks in one file. */
     void write(ByteArrayOutputStream directory);
+
+    /** The columns of the vectors that the node computes. */
+    List<ComputedColumn> computed();
+
+    /** The same tables with other vectors in these columns. */
+    Tables withComputed(Function<ComputedColumn, Column> change);
 
     /** Visits everything that stays in memory. */
     void measure(Footprint.Visitor visitor);

@@ -1,14 +1,17 @@
 package dev.hedgerow.columns.vector;
 
+import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition.ComputedVector;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +49,25 @@ public final class ComputedVectors {
         return found;
     }
 
-    static Column column(EntityTable table, Property property) {
+    /** The column of a vector with {@code @embed}. It also has the vectors that writers gave. */
+    public static ComputedColumn column(EntityTable table, ComputedVector computed) {
+        Rows rows = table.rows();
+        Column texts = column(table, computed.source());
+        return new ComputedColumn(
+                table.type().number(),
+                EmbeddedProperty.of(table.type(), computed),
+                column(table, computed.vector()),
+                Math.ceilDiv(rows.size(), Chunk.ROWS),
+                chunk -> List.of(rows.bits().source(chunk), texts.source(chunk)),
+                row ->
+                        row < rows.size()
+                                        && rows.exists(row)
+                                        && texts.stored(row) instanceof String text
+                                ? text
+                                : "");
+    }
+
+    private static Column column(EntityTable table, Property property) {
         return Objects.requireNonNull(table.column(property.name()));
     }
 
@@ -79,7 +100,7 @@ public final class ComputedVectors {
     /**
      * The tables with a new column for each computed vector. A table whose columns stay is shared.
      */
-    static GraphTables mapped(
+    public static GraphTables mapped(
             GraphTables tables, BiFunction<EntityTable, ComputedVector, Column> change) {
         var nodes = new ArrayList<NodeTable>();
         for (NodeTable old : tables.nodes()) {

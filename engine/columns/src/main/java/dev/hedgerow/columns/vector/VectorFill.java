@@ -2,12 +2,11 @@ package dev.hedgerow.columns.vector;
 
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.table.Column;
-import dev.hedgerow.columns.table.EntityTable;
-import dev.hedgerow.columns.table.GraphTables;
-import dev.hedgerow.columns.table.Rows;
+import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.schema.RowDefinition.ComputedVector;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
+import dev.hedgerow.schema.Vector;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param generation the tables have all vectors that were stored up to it
  * @param bytes of the vectors that this fill has added
  */
-public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> gaps, long bytes) {
+public record VectorFill(Tables tables, long generation, Map<Slot, Gaps> gaps, long bytes) {
     /** A fill stops after so many bytes, so that its caller can move them to a file. */
     private static final long BYTES_MAX = 32 << 20;
 
@@ -37,7 +36,7 @@ public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> ga
      *
      * @param model its id; empty if the node does not have it
      */
-    public record Slot(int type, int vector, int source, Optional<String> model) {}
+    public record Slot(int type, EmbeddedProperty property, Optional<String> model) {}
 
     /**
      * The rows of a column that have a text and no vector.
@@ -45,7 +44,7 @@ public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> ga
      * @param hashes for each chunk the hash codes of their texts; null for a chunk that is not
      *     examined yet
      */
-    public record Gaps(Rows rows, Column texts, Column vectors, int[] @Nullable [] hashes) {
+    public record Gaps(ComputedColumn column, int[] @Nullable [] hashes) {
         public long count() {
             long count = 0;
             for (int[] each : hashes) {
@@ -57,13 +56,13 @@ public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> ga
         /** Their texts in the order of the rows, read lazily. */
         public Stream<String> missingTexts() {
             // an iterator over a flatMap would hold all texts of a chunk
-            return IntStream.range(0, rows.size())
+            return IntStream.range(0, column.chunks() << Chunk.SHIFT)
                     .filter(row -> {
                         int[] missing = hashes[row >>> Chunk.SHIFT];
                         return missing == null || missing.length > 0;
                     })
-                    .filter(row -> rows.exists(row) && vectors.stored(row) == null)
-                    .mapToObj(row -> text(texts, row))
+                    .filter(row -> !column.vectors().has(row))
+                    .mapToObj(column.texts())
                     .filter(text -> !text.isEmpty());
         }
     }
@@ -75,12 +74,12 @@ public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> ga
      * @param models gives the id of the model with a name, or of the default one
      */
     public static VectorFill of(
-            GraphTables tables,
+            Tables tables,
             @Nullable VectorFill previous,
             GraphView view,
             Function<Optional<String>, Optional<String>> models) {
         var pass = new Pass(previous, view, models);
-        GraphTables filled = ComputedVectors.mapped(tables, pass::filled);
+        Tables filled = tables.withComputed(pass::filled);
         return new VectorFill(filled, pass.generation, pass.gaps, pass.bytes);
     }
 
@@ -90,33 +89,15 @@ public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> ga
     }
 
     /** The same for tables with equal content, whose chunks have moved to a file. */
-    public VectorFill in(GraphTables moved) {
-        var same = new LinkedHashMap<Slot, Gaps>();
-        gaps.forEach((slot, old) -> {
-            EntityTable table = moved.table(slot.type());
-            same.put(
-                    slot,
-                    new Gaps(
-                            table.rows(),
-                            column(table, slot.source()),
-                            column(table, slot.vector()),
-                            old.hashes()));
-        });
+    public VectorFill in(Tables moved) {
+        var same = new LinkedHashMap<>(gaps);
+        for (ComputedColumn column : moved.computed()) {
+            same.replaceAll((slot, old) ->
+                    slot.type() == column.type() && slot.property().equals(column.property())
+                            ? new Gaps(column, old.hashes())
+                            : old);
+        }
         return new VectorFill(moved, generation, same, bytes);
-    }
-
-    private static Column column(EntityTable table, int property) {
-        return ComputedVectors.column(table, table.type().shape().property(property));
-    }
-
-    private static IntStream rowsOf(int chunk, Rows rows) {
-        return IntStream.range(
-                chunk << Chunk.SHIFT, Math.min(rows.size(), (chunk + 1) << Chunk.SHIFT));
-    }
-
-    /** Empty for null. */
-    private static String text(Column texts, int row) {
-        return texts.stored(row) instanceof String text ? text : "";
     }
 
     private static final class Pass {
@@ -144,91 +125,73 @@ public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> ga
                             : _ -> false;
         }
 
-        Column filled(EntityTable table, ComputedVector computed) {
+        Column filled(ComputedColumn column) {
             var slot =
                     new Slot(
-                            table.type().number(),
-                            computed.vector().number(),
-                            computed.source().number(),
-                            models.apply(computed.model()));
-            Rows rows = table.rows();
-            int[] @Nullable [] hashes = new int[Math.ceilDiv(rows.size(), Chunk.ROWS)][];
-            var now =
-                    new Gaps(
-                            rows,
-                            column(table, slot.source()),
-                            column(table, slot.vector()),
-                            hashes);
+                            column.type(),
+                            column.property(),
+                            models.apply(column.property().model()));
+            int[] @Nullable [] hashes = new int[column.chunks()][];
             var changes = new TreeMap<Integer, @Nullable Object>();
             Gaps before = known.get(slot);
             for (int chunk = 0; chunk < hashes.length; chunk++) {
-                hashes[chunk] = before == null ? null : stillMissing(before, now, chunk);
-                if (hashes[chunk] == null && bytes < BYTES_MAX) {
-                    hashes[chunk] =
-                            examine(now, chunk, slot.model(), computed.dimensions(), changes);
+                int[] missed =
+                        before == null || chunk >= before.hashes().length
+                                ? null
+                                : before.hashes()[chunk];
+                if (before != null
+                        && missed != null
+                        && column.shares(before.column(), chunk)
+                        && !(hasNews && IntStream.of(missed).anyMatch(isAdded))) {
+                    hashes[chunk] = missed;
+                } else if (bytes < BYTES_MAX) {
+                    hashes[chunk] = examine(column, chunk, slot.model(), missed != null, changes);
                 }
             }
             Column vectors =
-                    changes.isEmpty() ? now.vectors() : now.vectors().with(changes, () -> {});
-            gaps.put(slot, new Gaps(rows, now.texts(), vectors, hashes));
+                    changes.isEmpty() ? column.vectors() : column.vectors().with(changes, () -> {});
+            gaps.put(slot, new Gaps(column.with(vectors), hashes));
             return vectors;
-        }
-
-        /** Null if the chunk has to be examined. */
-        private int @Nullable [] stillMissing(Gaps before, Gaps now, int chunk) {
-            int first = chunk << Chunk.SHIFT;
-            int[] hashes =
-                    now.texts().shares(before.texts(), first)
-                                    && now.vectors().shares(before.vectors(), first)
-                            ? before.hashes()[chunk]
-                            : null;
-            if (hashes == null || hashes.length == 0) {
-                return hashes;
-            }
-            boolean hasDeletions =
-                    now.rows().deleted() != before.rows().deleted()
-                            && rowsOf(chunk, now.rows())
-                                    .anyMatch(row ->
-                                            now.rows().exists(row) != before.rows().exists(row));
-            return hasDeletions || (hasNews && IntStream.of(hashes).anyMatch(isAdded))
-                    ? null
-                    : hashes;
         }
 
         /**
          * Also replaces the vectors of another model, which a file from before a restart can have.
+         *
+         * @param isChecked whether an earlier fill has done that, so that no vector has to be read
          */
         private int[] examine(
-                Gaps column,
+                ComputedColumn column,
                 int chunk,
                 Optional<String> model,
-                int dimensions,
+                boolean isChecked,
                 Map<Integer, @Nullable Object> changes) {
             long mark = model.map(id -> id.hashCode() | (1L << Integer.SIZE)).orElse(0L);
             var missing = IntStream.builder();
-            rowsOf(chunk, column.rows())
-                    .filter(column.rows()::exists)
-                    .forEach(row -> {
-                        if (column.vectors().stored(row) instanceof VectorValue present) {
-                            if (present.computedBy() == 0 || present.computedBy() == mark) {
-                                return;
-                            }
-                            changes.put(row, null);
-                        }
-                        String text = text(column.texts(), row);
-                        if (!text.isEmpty()) {
-                            model.filter(_ -> generation > 0)
-                                    .flatMap(id -> view.vector(id, text, dimensions))
-                                    .ifPresentOrElse(
-                                            found -> {
-                                                changes.put(
-                                                        row,
-                                                        new VectorValue(found.components(), mark));
-                                                bytes += (long) Float.BYTES * dimensions;
-                                            },
-                                            () -> missing.add(text.hashCode()));
-                        }
-                    });
+            for (int row = chunk << Chunk.SHIFT; row < (chunk + 1) << Chunk.SHIFT; row++) {
+                if (column.vectors().has(row)) {
+                    if (isChecked
+                            || !(column.vectors().stored(row) instanceof VectorValue present)
+                            || present.computedBy() == 0
+                            || present.computedBy() == mark) {
+                        continue;
+                    }
+                    changes.put(row, null);
+                }
+                String text = column.texts().apply(row);
+                if (text.isEmpty()) {
+                    continue;
+                }
+                Optional<Vector> found =
+                        model.filter(_ -> generation > 0)
+                                .flatMap(id ->
+                                        view.vector(id, text, column.property().dimensions()));
+                if (found.isPresent()) {
+                    changes.put(row, new VectorValue(found.get().components(), mark));
+                    bytes += (long) Float.BYTES * found.get().components().length;
+                } else {
+                    missing.add(text.hashCode());
+                }
+            }
             return missing.build().toArray();
         }
     }

@@ -6,6 +6,7 @@ import dev.hedgerow.search.IndexOptions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class IndexConfig {
     private static final String SIMILARITY = "vector.similarity_function";
     private static final String EUCLIDEAN = "euclidean";
+
+    /** The prefix of the settings that Neo4j does not have. Their values are names. */
+    private static final String OWN = "hedgerow.";
+
     private static final Map<String, String> SETTINGS =
             Map.of(
                     "fulltext.analyzer",
@@ -25,7 +30,11 @@ public final class IndexConfig {
                     "vector.hnsw.m",
                     IndexOptions.M,
                     "vector.hnsw.ef_construction",
-                    IndexOptions.EF_CONSTRUCTION);
+                    IndexOptions.EF_CONSTRUCTION,
+                    OWN + IndexOptions.EMBED,
+                    IndexOptions.EMBED,
+                    OWN + IndexOptions.MODEL,
+                    IndexOptions.MODEL);
 
     /** Each allows results to be stale or less exact. Hedgerow makes no use of that permission. */
     private static final List<String> PERMISSIONS =
@@ -33,8 +42,8 @@ public final class IndexConfig {
 
     private IndexConfig() {}
 
-    private static String prefix(SchemaRule rule) {
-        return rule.kind() == SchemaRule.Kind.VECTOR_INDEX ? "vector." : "fulltext.";
+    private static boolean applies(String name, SchemaRule rule) {
+        return name.startsWith("fulltext.") != (rule.kind() == SchemaRule.Kind.VECTOR_INDEX);
     }
 
     /** What {@code SHOW INDEXES} has for a search index. */
@@ -45,6 +54,10 @@ public final class IndexConfig {
             String value = rule.options().setting(setting);
             if (name.equals(SIMILARITY)) {
                 config.put(name, Keywords.upper(value.equals("l2") ? EUCLIDEAN : value));
+            } else if (name.startsWith(OWN)) {
+                if (!value.isEmpty()) {
+                    config.put(name, value);
+                }
             } else if (!value.equals("0")) {
                 config.put(
                         name,
@@ -53,7 +66,7 @@ public final class IndexConfig {
                                 : (Object) Long.valueOf(value));
             }
         });
-        config.keySet().removeIf(name -> !name.startsWith(prefix(rule)));
+        config.keySet().removeIf(name -> !applies(name, rule));
         return config;
     }
 
@@ -81,16 +94,20 @@ public final class IndexConfig {
                                 .formatted(rule.kind().provider()));
             }
         }
+        Optional<String> problem = options.problemOfEmbed(rule.properties().getFirst());
+        if (problem.isPresent()) {
+            throw invalid(problem.get());
+        }
         return options;
     }
 
     private static IndexOptions with(
             SchemaRule rule, IndexOptions options, String name, @Nullable Object value) {
         String setting = SETTINGS.get(name);
-        if (!name.startsWith(prefix(rule)) || (setting == null && !PERMISSIONS.contains(name))) {
+        if (!applies(name, rule) || (setting == null && !PERMISSIONS.contains(name))) {
             var known = new TreeSet<>(SETTINGS.keySet());
             known.addAll(PERMISSIONS);
-            known.removeIf(each -> !each.startsWith(prefix(rule)));
+            known.removeIf(each -> !applies(each, rule));
             throw invalid(
                     "there is no setting '%.100s', only %s"
                             .formatted(name, String.join(", ", known)));
@@ -101,12 +118,16 @@ public final class IndexConfig {
             }
             return options;
         }
+        if (name.startsWith(OWN) && !(value instanceof String)) {
+            throw invalid(name + " is a string");
+        }
         String text =
                 name.equals(SIMILARITY)
                         ? Keywords.lower(String.valueOf(value))
                         : String.valueOf(value);
         try {
-            return options.with(setting, text.equals(EUCLIDEAN) ? "l2" : text);
+            return options.with(
+                    setting, name.equals(SIMILARITY) && text.equals(EUCLIDEAN) ? "l2" : text);
         } catch (IllegalArgumentException e) {
             throw invalid(String.valueOf(e.getMessage()));
         }

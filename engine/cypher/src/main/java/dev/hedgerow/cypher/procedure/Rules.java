@@ -70,7 +70,7 @@ public final class Rules {
                                             quoted(each.getKey())
                                                     + ": "
                                                     + (each.getValue() instanceof String text
-                                                            ? "'" + text + "'"
+                                                            ? literal(text)
                                                             : each.getValue()))
                                     .collect(Collectors.joining(", ")));
         }
@@ -87,6 +87,10 @@ public final class Rules {
                             case EXISTENCE -> "NOT NULL";
                             default -> ":: " + rule.propertyType();
                         });
+    }
+
+    private static String literal(String text) {
+        return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
     }
 
     private static String accesses(String variable, List<String> properties) {

@@ -139,7 +139,7 @@ public final class CheckedTransaction implements AutoCloseable {
         this.dependencies = new Dependencies(engine, access, graph, at);
         this.access = access;
         this.engine = engine;
-        this.commands = new Commands(engine.changeRule());
+        this.commands = new Commands(engine.changeRule(), engine.queries());
         this.graph = graph;
         this.at = at;
         this.settings = settings;

@@ -7,7 +7,9 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.Optional;
 public final class Commands {
 
     private final ChangeRule rules;
+    private final Queries queries;
 
     /**
      * The context of a command.
@@ -27,7 +30,8 @@ public final class Commands {
      */
     public record Call(Access access, Graph graph, ViewAddress at, boolean mayWrite) {}
 
-    public Commands(ChangeRule rules) {
+    public Commands(ChangeRule rules, Queries queries) {
+        this.queries = queries;
         this.rules = rules;
     }
 
@@ -62,6 +66,11 @@ public final class Commands {
     Optional<Schema> check(Call call, List<RuleEdit> edits, Optional<Schema> pending) {
         Optional<Schema> edited = RuleEdit.apply(edits, pending.orElseGet(() -> stored(call)));
         if (edited.isPresent()) {
+            for (RuleEdit edit : edits) {
+                Optional.ofNullable(edit.added())
+                        .flatMap(EmbeddedProperty::of)
+                        .ifPresent(embedded -> queries.requireModel(embedded.model()));
+            }
             var _ = rules.authorize(call.access(), call.graph(), call.at(), edits, call.mayWrite());
         }
         return edited;

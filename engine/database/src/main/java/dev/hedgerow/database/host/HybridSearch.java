@@ -15,13 +15,13 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +59,8 @@ public final class HybridSearch {
             }
             CALL (selected) {
               UNWIND $spaces AS space
-              CALL hedgerow.embed(CASE WHEN $vector IS NULL THEN $text END, space.model) YIELD vector
               UNWIND space.indexes AS source
-              CALL hedgerow.search.vector(source.target, coalesce($vector, vector),
+              CALL hedgerow.search.vector(source.target, coalesce($vector, space.vector),
                 {limit: $depth, among: CASE WHEN source.isFiltered THEN selected END}) YIELD entity, score
               WITH space.number AS number, entity, max(score) AS best ORDER BY best DESC, elementId(entity)
               WITH number, collect(entity)[..$depth] AS ranking ORDER BY number
@@ -106,6 +105,7 @@ public final class HybridSearch {
         try (GraphView view = queries.releases().view(graph, at)) {
             plan = new SearchPlan(view.schema(), request, queries::hasModel);
         }
+        plan.embed((model, timeout) -> queries.embed(request.text(), model, owner, timeout));
         var query =
                 new QueryRequest(
                         (plan.isFiltered() ? SELECTED : EVERYTHING) + RANKED,
@@ -135,7 +135,7 @@ public final class HybridSearch {
                 answer.rows().stream().map(row -> hit(row, plan)).toList(),
                 plan.vectorProperties(),
                 answer.version().missingVectors().stream()
-                        .filter(each -> plan.isSelected(each.type()))
+                        .filter(each -> plan.isSelected(each.property()))
                         .mapToLong(GraphVersion.MissingVectors::rows)
                         .sum(),
                 warnings);
@@ -180,18 +180,15 @@ public final class HybridSearch {
      */
     private static Optional<Passage> excerpt(Object entity, SearchPlan plan) {
         boolean isNode = entity instanceof NodeValue;
-        String type =
+        Set<String> labels =
                 isNode
-                        ? ((NodeValue) entity).labels().stream().findFirst().orElse("")
-                        : ((RelationshipValue) entity).type();
+                        ? ((NodeValue) entity).labels()
+                        : Set.of(((RelationshipValue) entity).type());
         Map<String, Object> values =
                 isNode
                         ? ((NodeValue) entity).properties()
                         : ((RelationshipValue) entity).properties();
-        return plan.typesNamed(type, isNode)
-                .flatMap(each -> each.properties().stream())
-                .flatMap(each -> each.embedding().stream())
-                .map(Property.Embed::source)
+        return plan.embeddedTexts(isNode, labels)
                 .flatMap(source ->
                         values.get(source) instanceof String text
                                 ? Stream.of(new Passage(source, beginning(text), List.of()))

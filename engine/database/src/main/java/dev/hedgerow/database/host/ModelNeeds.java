@@ -4,21 +4,16 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.query.Queries;
-import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The names of the embedding models in the schema of main. That of the default model is empty. */
 public record ModelNeeds(Graphs graphs, Queries queries) implements GraphPart.Needs {
     @Override
     public List<String> of(Reader reader, CatalogEntry graph) {
 
-        Schema schema = graphs.peek(graph).schema(Branch.MAIN);
-        return Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
-                .flatMap(type -> type.shape().computedVectors().stream())
+        return graphs.peek(graph).schema(Branch.MAIN).embedded().stream()
                 .map(vector -> vector.model().orElse(""))
                 .distinct()
                 .toList();

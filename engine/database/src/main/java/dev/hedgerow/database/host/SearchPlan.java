@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.database.RowSearch;
 import dev.hedgerow.database.RowSearch.RankRequest;
 import dev.hedgerow.kernel.Failure;
@@ -9,9 +10,11 @@ import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.search.IndexOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +36,7 @@ final class SearchPlan {
     private static final String UNDECLARED = "\0";
 
     private final Schema schema;
+    private final List<LabelRule> indexes;
     private final RankRequest request;
     private final Predicate<Optional<String>> hasModel;
 
@@ -43,6 +48,9 @@ final class SearchPlan {
 
     /** The vector indexes by their model. Scores are comparable only within one. */
     private final Map<Optional<String>, List<Map<String, Object>>> spaces = new LinkedHashMap<>();
+
+    /** The embedded search text for each of {@link #spaces}, unless the request has a vector. */
+    private final Map<Optional<String>, VectorValue> embedded = new HashMap<>();
 
     private final Set<String> vectorProperties = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
@@ -57,7 +65,8 @@ final class SearchPlan {
         this.request = request;
         this.hasModel = hasModel;
         request.types().forEach(this::select);
-        for (LabelRule index : indexes(schema)) {
+        indexes = indexes(schema);
+        for (LabelRule index : indexes) {
             if (index.kind() == LabelRule.Kind.VECTOR_INDEX) {
                 vectorProperties.addAll(index.properties());
             }
@@ -142,7 +151,7 @@ final class SearchPlan {
         }
         Optional<Property> property = property(index);
         String name = String.join("|", index.labels()) + "." + index.properties().getFirst();
-        Optional<Property.Embed> embedding = property.flatMap(Property::embedding);
+        Optional<Property.Embed> embedding = embedding(index);
         Optional<String> model =
                 embedding.isPresent() ? embedding.get().model() : request.meaning().model();
         int given = request.meaning().vector().size();
@@ -177,6 +186,53 @@ final class SearchPlan {
         }
     }
 
+    /** The text and the model of an index's vectors. */
+    private Optional<Property.Embed> embedding(LabelRule index) {
+        return EmbeddedProperty.of(index)
+                .map(each -> new Property.Embed(each.source(), each.model()))
+                .or(() -> property(index).flatMap(Property::embedding));
+    }
+
+    /** The properties from which the vectors of an entity with these labels are computed. */
+    Stream<String> embeddedTexts(boolean isNode, Set<String> names) {
+        return indexes.stream()
+                .filter(index ->
+                        index.isOfNodes() == isNode
+                                && index.kind() == LabelRule.Kind.VECTOR_INDEX
+                                && !Collections.disjoint(index.labels(), names))
+                .flatMap(index -> embedding(index).stream())
+                .map(Property.Embed::source);
+    }
+
+    /**
+     * Embeds the search text with each model. If one fails or is slow, the words are still
+     * searched, unless the request depends on the model.
+     *
+     * @param embedder takes a model and a timeout
+     */
+    void embed(BiFunction<Optional<String>, Duration, float[]> embedder) {
+        if (!request.meaning().vector().isEmpty()) {
+            return;
+        }
+        boolean isOptional =
+                !texts.isEmpty()
+                        && !request.waitsForVectors()
+                        && request.meaning().model().isEmpty();
+        Duration timeout =
+                request.timeout().dividedBy(isOptional ? 2L * Math.max(1, spaces.size()) : 1);
+        for (Optional<String> model : List.copyOf(spaces.keySet())) {
+            try {
+                embedded.put(model, new VectorValue(embedder.apply(model, timeout)));
+            } catch (HedgerowException e) {
+                if (!isOptional) {
+                    throw e;
+                }
+                spaces.remove(model);
+                warnings.add("The text was not searched by meaning. " + e.getMessage());
+            }
+        }
+    }
+
     /** Empty in an open graph. */
     private Optional<Property> property(LabelRule index) {
         return typesNamed(index.label(), index.isOfNodes())
@@ -184,7 +240,7 @@ final class SearchPlan {
                 .findFirst();
     }
 
-    Stream<? extends EntityType> typesNamed(String name, boolean isOfNodes) {
+    private Stream<? extends EntityType> typesNamed(String name, boolean isOfNodes) {
         return schema.isOpen()
                 ? Stream.empty()
                 : isOfNodes ? schema.node(name).stream() : schema.edges(name).stream();
@@ -223,7 +279,7 @@ final class SearchPlan {
             var space =
                     new HashMap<String, @Nullable Object>(
                             Map.of("number", (long) described.size(), "indexes", indexes));
-            space.put("model", model.orElse(null));
+            space.put("vector", embedded.get(model));
             described.add(space);
         });
         return new HashMap<>(
@@ -243,9 +299,8 @@ final class SearchPlan {
         return isFiltered;
     }
 
-    boolean isSelected(EntityType type) {
-        return request.types().isEmpty()
-                || (type instanceof NodeType ? labels : types).contains(type.declaredName());
+    boolean isSelected(EmbeddedProperty property) {
+        return request.types().isEmpty() || property.covers(property.isOfNodes() ? labels : types);
     }
 
     Set<String> vectorProperties() {

@@ -9,14 +9,12 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Progress;
 import dev.hedgerow.schema.Vector;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -120,8 +118,8 @@ final class EmbeddingRun {
                             e.failure(),
                             "A text of %s.%s gets no vector. Change it, or lower the model's 'max-chars'. %s"
                                     .formatted(
-                                            property.type().declaredName(),
-                                            property.property().source().name(),
+                                            property.property().owner(),
+                                            property.property().source(),
                                             e.getMessage()));
         }
     }
@@ -137,7 +135,7 @@ final class EmbeddingRun {
                                 model.embed(
                                         texts,
                                         Model.Purpose.STORED_TEXT,
-                                        new Stoppable(account, progress)));
+                                        new StoppableAccount(account, progress::check)));
     }
 
     private void store(
@@ -145,13 +143,13 @@ final class EmbeddingRun {
         int dimensions = property.property().dimensions();
         var byText = new LinkedHashMap<String, Vector>();
         for (int i = 0; i < texts.size(); i++) {
-            if (vectors.get(i).length != dimensions) {
+            if (dimensions != 0 && vectors.get(i).length != dimensions) {
                 throw HedgerowException.of(
                         Failure.SCHEMA_INVALID,
                         "%s.%s is a Vector(%d), but the embedding model '%s' returns %d numbers. Change the schema, or the model."
                                 .formatted(
-                                        property.type().declaredName(),
-                                        property.property().vector().name(),
+                                        property.property().owner(),
+                                        property.property().vector(),
                                         dimensions,
                                         model.name(),
                                         vectors.get(i).length));
@@ -160,30 +158,5 @@ final class EmbeddingRun {
         }
         context.graphs().storeVectors(graph.id(), version.epoch(), model.id(), byText);
         embedded += texts.size();
-    }
-
-    /** An account whose checkpoints also fail when the operation must stop. */
-    private record Stoppable(ResourceAccount account, Progress progress)
-            implements ResourceAccount {
-        @Override
-        public void reserve(long bytes) {
-            account.reserve(bytes);
-        }
-
-        @Override
-        public void release(long bytes) {
-            account.release(bytes);
-        }
-
-        @Override
-        public void checkpoint() {
-            progress.check();
-            account.checkpoint();
-        }
-
-        @Override
-        public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
-            return account.offCpu(work);
-        }
     }
 }

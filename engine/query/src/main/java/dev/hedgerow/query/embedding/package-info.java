@@ -1,5 +1,6 @@
 /**
- * Computes the vectors of {@code @embed} in the background.
+ * Computes the vectors of {@code @embed}, and of indexes with the option {@code embed}, in the
+ * background.
  *
  * <p>A vector is a function of its text and its model, so the graph stores it under the hash of the
  * text, outside of branches and commits, and versions fill it in. The only truth is that a version

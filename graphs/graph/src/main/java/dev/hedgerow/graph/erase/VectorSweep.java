@@ -7,6 +7,7 @@ import dev.hedgerow.graph.storage.StoredVectors;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store.Version;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * a row. It so also finds the vectors of texts that the retention or a deleted branch has removed
  * before an erasure.
  *
- * <p>Any string of a type that ever had {@code @embed} keeps its vector, so rows need not be
+ * <p>Any string of a type that ever had computed vectors keeps its vector, so rows need not be
  * decoded with their schemas. It needs 8 bytes of memory for each vector. A vector that is swept
  * while a writer brings its text back is computed again.
  */
@@ -76,13 +77,17 @@ public final class VectorSweep {
             history = new TypeHistory(now, graph);
         }
         for (EntityType type : history.types()) {
-            if (history.of(type.number()).stream()
-                    .anyMatch(each -> !each.shape().computedVectors().isEmpty())) {
+            if (hadVectors(history, type)) {
                 for (long number = 0; number < branches; number++) {
                     versions(new BranchKeys(graph.id(), number).rows(type)).forEach(this::markRow);
                 }
             }
         }
+    }
+
+    private static boolean hadVectors(TypeHistory history, EntityType type) {
+        return history.of(type.number()).stream()
+                .anyMatch(each -> Schema.embeddedIn(each).findAny().isPresent());
     }
 
     private void markRow(Version version) {

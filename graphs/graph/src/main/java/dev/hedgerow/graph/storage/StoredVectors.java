@@ -77,15 +77,22 @@ public final class StoredVectors {
         return reader.get(generationKey(graph)).map(entry -> entry.tuple().number(0)).orElse(0L);
     }
 
-    /** Empty also for a value that is not so many finite floats, which a dump can have brought. */
+    /**
+     * Empty also for a value that is not so many finite floats, which a dump can have brought.
+     *
+     * @param dimensions 0 for any
+     */
     public static Optional<Vector> find(
             Reader reader, GraphId graph, String model, String text, int dimensions) {
         byte[] stored =
                 reader.get(vector(graph, model, text)).map(Reader.Entry::value).orElse(null);
-        if (stored == null || stored.length != dimensions * Float.BYTES) {
+        if (stored == null
+                || stored.length == 0
+                || stored.length % Float.BYTES != 0
+                || (dimensions != 0 && stored.length != dimensions * Float.BYTES)) {
             return Optional.empty();
         }
-        var components = new float[dimensions];
+        var components = new float[stored.length / Float.BYTES];
         ByteBuffer.wrap(stored).asFloatBuffer().get(components);
         for (float each : components) {
             if (!Float.isFinite(each)) {

@@ -271,6 +271,10 @@ final class OpenCompiler {
                         "it takes name, also and " + String.join(", ", settings));
             }
         }
+        properties.stream()
+                .map(options::problemOfEmbed)
+                .flatMap(Optional::stream)
+                .forEach(problem -> problems.report(mark.name(), problem));
         if (labels.size() + filters.size() > 2 * PROPERTIES_MAX) {
             problems.report(
                     mark.name(),

@@ -13,6 +13,7 @@ import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.value.JsonEncoder;
+import dev.hedgerow.search.IndexOptions;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -261,7 +262,9 @@ public final class Printer {
     }
 
     private static boolean isBare(String option, String value) {
-        return !option.equals(Constraint.Index.NAME) && value.matches("[a-z][a-z0-9_]*|[0-9]+");
+        return !List.of(Constraint.Index.NAME, IndexOptions.EMBED, IndexOptions.MODEL)
+                        .contains(option)
+                && value.matches("[a-z][a-z0-9_]*|[0-9]+");
     }
 
     private void rule(RowDefinition shape, Constraint constraint) {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -294,8 +295,49 @@ final class EmbeddingsTest {
     }
 
     @Test
-    void G12_erasureRemovesTheVectorsOfAllTextsThatTheNodeEverHad() {
+    void erasureInAnOpenGraphRemovesTheVectorOfItsText() {
         String marker = "vEctOr-mArker-vEctOr-000";
+        markSecrets(marker);
+        String open = "/v1/graphs/open";
+        ok(server.post("/v1/graphs", Map.of("name", "open")));
+        Function<String, JsonNode> run =
+                cypher ->
+                        ok(
+                                server.post(
+                                        open + "/query",
+                                        Map.of(
+                                                "cypher",
+                                                cypher,
+                                                "waitForVectors",
+                                                true,
+                                                "timeoutMs",
+                                                120_000)));
+        String all =
+                "CALL db.index.vector.queryNodes('meaning', 9, [1, 1, 1, 1, 1, 1]) YIELD node RETURN node.body";
+        var _ =
+                run.apply(
+                        "CREATE VECTOR INDEX meaning FOR (n:Note) ON n.v OPTIONS {indexConfig: {`hedgerow.embed`: 'body', `vector.similarity_function`: 'euclidean'}}");
+        var _ = run.apply("CREATE (:Note {body: 'a'})");
+        var _ = run.apply(all);
+        String id =
+                run.apply("CREATE (n:Note {body: 'secret'}) RETURN elementId(n)")
+                        .at("/rows/0/0")
+                        .asString();
+        var _ = run.apply(all);
+        assertThat(FileSearch.filesWith(server.data(), marker)).isNotEmpty();
+        JsonNode report =
+                server.ended(
+                        ok(server.post(open + "/erase", Map.of("type", "Node", "key", List.of(id))))
+                                .get("id")
+                                .asString());
+        assertThat(report.toString()).contains("\"computed vectors\":1");
+        assertThat(FileSearch.filesWith(server.data(), marker)).isEmpty();
+        assertThat(run.apply(all).get("rows").toString()).isEqualTo("[[\"a\"]]");
+        assertThat(provider.texts()).containsOnlyOnce("a");
+    }
+
+    /** The vector of each secret has the bytes of the marker. */
+    private void markSecrets(String marker) {
         var elements = new float[EmbeddingServer.DIMENSIONS];
         ByteBuffer.wrap(marker.getBytes(StandardCharsets.US_ASCII)).asFloatBuffer().get(elements);
         String marked =
@@ -305,6 +347,12 @@ final class EmbeddingsTest {
                 request.texts().getFirst().startsWith("secret")
                         ? new EmbeddingServer.Answer(200, marked)
                         : EmbeddingServer.vectors(request));
+    }
+
+    @Test
+    void G12_erasureRemovesTheVectorsOfAllTextsThatTheNodeEverHad() {
+        String marker = "vEctOr-mArker-vEctOr-000";
+        markSecrets(marker);
         query("main", "CREATE (:Note {id: 'kept', body: 'a'})");
         assertVectors("main", "a");
         ok(server.post(G + "/branches", Map.of("name", "gone")));

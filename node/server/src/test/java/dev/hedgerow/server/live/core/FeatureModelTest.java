@@ -4,17 +4,20 @@ import static dev.hedgerow.server.live.GraphTour.SHOP;
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.offset;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.search.Metric;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.testsupport.EmbeddingServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,6 +70,7 @@ final class FeatureModelTest {
     /** The same map as main while readers follow it. */
     private Map<String, Person> released = main;
 
+    private final EmbeddingServer embeddings = new EmbeddingServer();
     private ForgedProvider provider;
     private LiveFleet fleet;
     private LiveServer server;
@@ -85,6 +89,8 @@ final class FeatureModelTest {
                         List.of(
                                 "--oidc-hosts",
                                 provider.host(),
+                                "--embedding-models",
+                                embeddings.model("m"),
                                 "--archive-location",
                                 Files.createDirectory(folder.resolve("archive")).toString()),
                         "east");
@@ -98,6 +104,7 @@ final class FeatureModelTest {
     void stop() {
         fleet.close();
         provider.close();
+        embeddings.close();
     }
 
     @ParameterizedTest
@@ -123,6 +130,7 @@ final class FeatureModelTest {
                                     () -> tag(mention()),
                                     this::erase,
                                     this::erase,
+                                    this::searchByMeaning,
                                     this::hibernate,
                                     this::restoreBackup,
                                     this::move));
@@ -154,6 +162,11 @@ final class FeatureModelTest {
                                 ? Map.of("name", "shop")
                                 : Map.of("name", "shop", "schema", SCHEMA)));
         run("main", "CREATE CONSTRAINT IF NOT EXISTS FOR (p:P) REQUIRE p.mail IS UNIQUE");
+        if (isOpen) {
+            run(
+                    "main",
+                    "CREATE VECTOR INDEX meaning FOR (p:P) ON p.embedding OPTIONS {indexConfig: {`hedgerow.embed`: 'name'}}");
+        }
         protect(true);
         ok(
                 post(
@@ -519,6 +532,40 @@ final class FeatureModelTest {
                         .as(word)
                         .isEmpty();
             }
+        }
+    }
+
+    /** In the open graph, each person of main has the vector of the present name. */
+    private void searchByMeaning() {
+        if (!isOpen) {
+            return;
+        }
+        float[] target = {1, 3, 7, 17, 41, 97};
+        String cypher =
+                "CALL hedgerow.search.vector('meaning', $target, {limit: 1000}) YIELD entity, distance RETURN entity.k, distance";
+        JsonNode rows =
+                ok(post(
+                                "/query",
+                                Map.of(
+                                        "at",
+                                        head(SHOP),
+                                        "cypher",
+                                        cypher,
+                                        "parameters",
+                                        Map.of("target", target),
+                                        "waitForVectors",
+                                        true,
+                                        "timeoutMs",
+                                        120_000)))
+                        .json()
+                        .get("rows");
+        assertThat(rows).hasSize(main.size());
+        for (JsonNode row : rows) {
+            String name = Objects.requireNonNull(main.get(row.get(0).asString())).name();
+            assertThat(row.get(1).asDouble())
+                    .isCloseTo(
+                            Metric.COSINE.distance(target, EmbeddingServer.vector(name)),
+                            offset(1e-6));
         }
     }
 

@@ -225,4 +225,125 @@ final class SearchTest {
         assertThat(search("typed", "text", "a", "textWeight", -1).body())
                 .contains("'textWeight' is 0 to 1000");
     }
+
+    private static final String FACTS =
+            "CREATE VECTOR INDEX %s IF NOT EXISTS FOR %s ON f.embedding OPTIONS {indexConfig: {%s}}";
+
+    private static void createFacts(String graph) {
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        query(graph, "main", "CREATE FULLTEXT INDEX words FOR (f:Fact) ON EACH [f.name]");
+        query(graph, "main", FACTS.formatted("meaning", "(f:Fact)", "`hedgerow.embed`: 'name'"));
+        query(
+                graph,
+                "main",
+                "CREATE (:Fact {name: 'papaya'})-[:SAYS {`it\'s`: 'banana'}]->(:Fact {name: 'kiwi'})");
+    }
+
+    @Test
+    void indexOfAnOpenGraphEmbedsItsTexts() {
+        createFacts("facts");
+        assertThat(hits("facts", "text", "banana")).containsExactly("papaya", "kiwi");
+        assertThat(ok(search("facts", "text", "banana")).at("/hits/0/passage/text").asString())
+                .isEqualTo("papaya");
+        query(
+                "facts",
+                "main",
+                FACTS.formatted(
+                        "says",
+                        "()-[f:SAYS]-()",
+                        "`hedgerow.embed`: \"it's\", `hedgerow.model`: 'm'"));
+        String shown =
+                "SHOW INDEXES YIELD name, createStatement WHERE name = 'says' RETURN createStatement";
+        String statement = query("facts", "main", shown).at("/rows/0/0").asString();
+        query("facts", "main", "DROP INDEX says");
+        query("facts", "main", statement);
+        assertThat(statement).contains("`hedgerow.model`: 'm'");
+        assertThat(hits("facts", "text", "banana"))
+                .containsExactlyInAnyOrder("SAYS", "papaya", "kiwi");
+        assertThat(
+                        query("facts", "main", "MATCH (f)-[r]->() RETURN f, r, f.embedding AS v")
+                                .get("rows")
+                                .toString())
+                .doesNotContain("embedding");
+
+        ok(server.post("/v1/graphs/facts/branches", Map.of("name", "draft")));
+        query("facts", "draft", "CREATE (:Fact {name: 'cocoon'})");
+        String nearest =
+                "CALL hedgerow.embed('ooo') YIELD vector CALL db.index.vector.queryNodes('meaning', 1, vector) YIELD node RETURN node.name";
+        Answer preview =
+                server.post(
+                        "/v1/graphs/facts/query",
+                        Map.of(
+                                "cypher",
+                                nearest,
+                                "merge",
+                                "draft",
+                                "waitForVectors",
+                                true,
+                                "timeoutMs",
+                                120_000));
+        assertThat(ok(preview).at("/rows/0/0").asString()).isEqualTo("cocoon");
+    }
+
+    @Test
+    void invalidEmbedOptionsAreRefused() {
+        Map.of(
+                        "`hedgerow.embed`: 'name', `hedgerow.model`: 'x'",
+                        "no embedding model 'x', only 'm'",
+                        "`hedgerow.model`: 'm'",
+                        "a model needs the option embed",
+                        "`hedgerow.embed`: 'embedding'",
+                        "another name for its vectors",
+                        "`hedgerow.embed`: null",
+                        "hedgerow.embed is a string",
+                        "`hedgerow.embed`: ''",
+                        "embed is a name")
+                .forEach((options, message) ->
+                        assertThat(
+                                        server.post(
+                                                        "/v1/graphs/open/query",
+                                                        Map.of(
+                                                                "cypher",
+                                                                FACTS.formatted(
+                                                                        "wrong",
+                                                                        "(f:Fact)",
+                                                                        options)))
+                                                .body())
+                                .contains(message));
+    }
+
+    @Test
+    void wordsAreSearchedWhileTheModelFailsOrIsSilent() {
+        createFacts("unlucky");
+        var release = new CompletableFuture<Boolean>();
+        PROVIDER.answer(request ->
+                request.texts().contains("kiwi fails")
+                                || (request.texts().contains("kiwi hangs") && release.join())
+                        ? new EmbeddingServer.Answer(503, "down")
+                        : EmbeddingServer.vectors(request));
+        try {
+            JsonNode failed = ok(search("unlucky", "text", "kiwi fails", "waitForVectors", false));
+            assertThat(failed.get("hits")).hasSize(1);
+            assertThat(failed.get("warnings").toString())
+                    .contains("not searched by meaning", "503");
+            JsonNode silent =
+                    ok(
+                            search(
+                                    "unlucky",
+                                    "text",
+                                    "kiwi hangs",
+                                    "waitForVectors",
+                                    false,
+                                    "timeoutMs",
+                                    2_000));
+            assertThat(silent.get("hits")).hasSize(1);
+            assertThat(silent.get("warnings").toString())
+                    .contains("did not answer within 1,000 ms");
+            assertThat(search("unlucky", "text", "kiwi fails").body())
+                    .contains("unavailable", "503");
+        } finally {
+            release.complete(true);
+            PROVIDER.answer(EmbeddingServer::vectors);
+        }
+    }
 }

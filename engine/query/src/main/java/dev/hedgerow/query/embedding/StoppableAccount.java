@@ -1,0 +1,29 @@
+package dev.hedgerow.query.embedding;
+
+import dev.hedgerow.kernel.ResourceAccount;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** An account whose checkpoints also run a check, which can end the work with an exception. */
+public record StoppableAccount(ResourceAccount account, Runnable check) implements ResourceAccount {
+    @Override
+    public void reserve(long bytes) {
+        account.reserve(bytes);
+    }
+
+    @Override
+    public void release(long bytes) {
+        account.release(bytes);
+    }
+
+    @Override
+    public void checkpoint() {
+        check.run();
+        account.checkpoint();
+    }
+
+    @Override
+    public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
+        return account.offCpu(work);
+    }
+}
