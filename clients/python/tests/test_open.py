@@ -336,3 +336,50 @@ def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) ->
             assert b"agent/1" in subprocess.check_output(reviews)
             assert pid(tmp_path) == node
     eventually(lambda: not is_running(node))
+
+
+def test_link_and_commands_of_an_agent_work_after_its_conversation(tmp_path: Path) -> None:
+    directory = tmp_path / "ann's memory"
+    launcher = DISTRIBUTION / "bin/hedgerow"
+    command = [launcher, "mcp", "--open", directory, "--as", "robin", "--branches", "agent/"]
+    calls = {
+        "start_branch": {"name": "agent/1"},
+        "write": {"branch": "agent/1", "cypher": "CREATE (:Fact)"},
+        "merge": {"from": "agent/1"},
+    }
+    pipe = subprocess.PIPE
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, text=True) as agent:
+        for tool, arguments in calls.items():
+            params = {"name": tool, "arguments": {"graph": "memory", **arguments}}
+            request = {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params}
+            print(json.dumps(request), file=agent.stdin, flush=True)
+            answer = json.loads(line(agent))["result"]["structuredContent"]
+
+    opened = tmp_path / "opened"
+    browser = tmp_path / "browser"
+    browser.write_text(f'#!/bin/sh\ncp "$1" "{opened}.new" && mv "{opened}.new" "{opened}"\n')
+    browser.chmod(0o700)
+    path = f"{launcher.parent}{os.pathsep}{os.environ['PATH']}"
+    shell = {**os.environ, "PATH": path, "BROWSER": str(browser)}
+
+    def run(text: str) -> str:
+        return subprocess.check_output(text, shell=True, env=shell, text=True)
+
+    console = "exec " + answer["next_step"].split("`")[3]
+    with subprocess.Popen(console, shell=True, env=shell, stdout=pipe, text=True) as person:
+        try:
+            assert line(person).startswith(answer["link"])
+            eventually(opened.exists)
+            node = pid(directory)
+            link, code = opened.read_text().split("url=")[1].rstrip('">').split("#code=")
+            assert link == answer["link"]
+            with httpx.Client(trust_env=False, headers={"Sec-Fetch-Site": "same-origin"}) as page:
+                page.post(link.split("/g/")[0] + "/v1/session", json={"code": code})
+                assert page.get(link.replace("/g/", "/v1/graphs/")).json()["state"] == "open"
+
+                shown = run(answer["next_step"].split("or with: ")[1])
+                run(shown.split("Merge it with: ")[1])
+                assert page.get(link.replace("/g/", "/v1/graphs/")).json()["state"] == "merged"
+        finally:
+            person.terminate()
+    eventually(lambda: not is_running(node))

@@ -98,7 +98,6 @@ class ManagedNode:
         self._settings = dict(settings)
         self._lock = threading.Lock()
         self._hold: _Hold | None = None
-        self._ports = {"port": 0, "bolt-port": 0}
         self._read_from = 0
         self._restarts: list[float] = []
         self._is_closed = False
@@ -207,10 +206,6 @@ class ManagedNode:
             )
         # after a crash it comes back as it was, whichever holder starts it
         self._settings = running
-        self._ports = {
-            "port": int(hold.welcome["url"].rpartition(":")[2]),
-            "bolt-port": hold.welcome["boltPort"],
-        }
         self._read_from = self._output.stat().st_size
         self._hold, self._token = hold, hold.token
         return hold
@@ -266,8 +261,8 @@ class ManagedNode:
 
     def _start(self) -> subprocess.Popen[bytes]:
         command = [_launcher(), "up", "--managed", "--data", str(self.directory)]
-        for name, port in self._ports.items():
-            command += [f"--{name}", str(port if _is_free(port) else 0)]
+        # With 0, the node takes its former ports if they are free.
+        command += ["--port", "0", "--bolt-port", "0"]
         environment = {
             name: value for name, value in os.environ.items() if not name.startswith("HEDGEROW_")
         }
@@ -348,14 +343,6 @@ def _launcher() -> str:
             " 'pip install dist/target/wheels/*.whl'",
         )
     return found
-
-
-def _is_free(port: int) -> bool:
-    with socket.socket() as probe, suppress(OSError):
-        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        probe.bind((_LOOPBACK, port))
-        return True
-    return False
 
 
 def _shown(name: str, value: str | None) -> str:

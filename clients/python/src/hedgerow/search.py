@@ -41,7 +41,7 @@ class SearchResult:
 
     Attributes:
         missing_vectors: Rows whose vector is not computed yet. Only their words can find them.
-        warnings: Name the vector indexes that could not be searched.
+        warnings: Name the indexes that are missing or could not be searched.
     """
 
     commit: str

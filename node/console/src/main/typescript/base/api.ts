@@ -2300,7 +2300,7 @@ export interface Schema {
     text: string;
     /** Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels. */
     open: boolean;
-    /** Whether it has a full-text index or vectors, which a search needs */
+    /** Whether it has a full-text index or vectors, so a search needs no scan */
     searchable: boolean;
     /** By label, the property that the rules of the graph give as the name of its nodes */
     captions: Record<string, string>;
@@ -2397,7 +2397,7 @@ export interface SearchResult {
     hits: SearchHit[];
     /** Rows whose vector is not computed yet. Only their words can find them. */
     missingVectors: number;
-    /** Name the vector indexes that could not be searched */
+    /** Name the indexes that are missing or could not be searched */
     warnings: string[];
 }
 

@@ -1,8 +1,22 @@
 package dev.hedgerow.kernel;
 
-/** Quotes the arguments of printed commands for a POSIX shell. */
+import java.util.Optional;
+
+/** Formats printed commands for a POSIX shell. */
 public final class ShellWords {
     private ShellWords() {}
+
+    /**
+     * A command line of {@code hedgerow}.
+     *
+     * @param arguments shell words
+     * @param directory of a managed node, which a command finds only by {@code --open}
+     */
+    public static String command(String arguments, Optional<String> directory) {
+        return "hedgerow "
+                + arguments
+                + directory.map(path -> " --open " + quoted(path)).orElse("");
+    }
 
     /**
      * Returns the word unchanged if no shell would interpret it, and otherwise in single quotes.

@@ -17,6 +17,7 @@ import dev.hedgerow.cli.admin.PlacementCommands;
 import dev.hedgerow.cli.admin.TenantCommands;
 import dev.hedgerow.cli.admin.TierCommands;
 import dev.hedgerow.cli.admin.VolumeCommands;
+import dev.hedgerow.cli.agent.ConsoleCommand;
 import dev.hedgerow.cli.agent.McpCommand;
 import dev.hedgerow.cli.analytics.AnalyzeCommand;
 import dev.hedgerow.cli.automation.LockCommands;
@@ -117,6 +118,7 @@ final class CommandTree {
             case "cluster" -> new ClusterCommands(session);
             case "completion" -> new CompletionCommands(session, root);
             case "config", "up" -> new LauncherCommands();
+            case "console" -> new ConsoleCommand(session);
             case "demo" -> new DemoCommand(session.terminal(), session.environment(), options);
             case "export" -> new ExportCommand(session);
             case "diff", "load", "log", "mutate", "show", "update" -> new RowCommands(session);

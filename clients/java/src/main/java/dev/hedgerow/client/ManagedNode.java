@@ -67,7 +67,7 @@ public final class ManagedNode implements AutoCloseable {
         this.directory = directory.toAbsolutePath();
         this.output = this.directory.resolve("logs/node.out");
         this.environment = environment;
-        this.hold = take(settings, List.of("--port", "0", "--bolt-port", "0"));
+        this.hold = take(settings);
     }
 
     /** A client with this token, or else with that of the administrator. */
@@ -79,8 +79,29 @@ public final class ManagedNode implements AutoCloseable {
                 environment);
     }
 
-    private URI url() {
+    public Path directory() {
+        return directory;
+    }
+
+    /** The address of the node, which is started again if it has ended. */
+    public URI url() {
         return held().url();
+    }
+
+    /**
+     * A link that signs a browser in to the console as the administrator, once.
+     *
+     * @param page the path of the view, which begins with a slash
+     */
+    public String signInLink(String page) {
+        lock.lock();
+        try {
+            return held().signInLink().replace("/#", page + "#");
+        } catch (IOException _) {
+            throw ended("gave no link to its console");
+        } finally {
+            lock.unlock();
+        }
     }
 
     private Hold held() {
@@ -100,7 +121,7 @@ public final class ManagedNode implements AutoCloseable {
                     throw ended("ran out of memory: give it a larger heap");
                 }
                 restarts.add(environment.clock().deadline(Duration.ofMinutes(1)));
-                hold = take(hold.settings(), hold.formerPorts());
+                hold = take(hold.settings());
             }
             return hold;
         } finally {
@@ -108,11 +129,11 @@ public final class ManagedNode implements AutoCloseable {
         }
     }
 
-    private Hold take(Map<String, String> settings, List<String> ports) {
+    private Hold take(Map<String, String> settings) {
         Hold taken;
         try {
             prepare();
-            taken = joinOrStart(settings, ports);
+            taken = joinOrStart(settings);
         } catch (AccessDeniedException e) {
             throw ClientException.local(
                     Failure.FORBIDDEN,
@@ -161,7 +182,7 @@ public final class ManagedNode implements AutoCloseable {
     }
 
     /** Of several nodes that start at once, one gets the lock of the directory. */
-    private Hold joinOrStart(Map<String, String> settings, List<String> ports) throws IOException {
+    private Hold joinOrStart(Map<String, String> settings) throws IOException {
         Deadline deadline = environment.clock().deadline(START_MAX);
         Deadline locked = environment.clock().deadline(Duration.ofMinutes(1));
         for (Process started = null; ; environment.clock().sleep(POLL)) {
@@ -183,15 +204,16 @@ public final class ManagedNode implements AutoCloseable {
                     throw ended("did not start");
                 }
             }
-            started = start(settings, ports);
+            started = start(settings);
         }
     }
 
-    private Process start(Map<String, String> settings, List<String> ports) throws IOException {
+    private Process start(Map<String, String> settings) throws IOException {
         var command = new ArrayList<>(List.of("bash", "-c", DETACHED, "hedgerow"));
         command.addAll(List.of(launcher.toString(), "up", "--managed"));
         command.addAll(List.of("--data", directory.toString()));
-        command.addAll(ports);
+        // With 0, the node takes its former ports if they are free.
+        command.addAll(List.of("--port", "0", "--bolt-port", "0"));
         if (output.toFile().length() > OUTPUT_MAX) {
             Files.writeString(output, "");
         }

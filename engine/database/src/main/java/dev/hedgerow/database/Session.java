@@ -149,7 +149,8 @@ public final class Session {
      * and fuses the rankings.
      *
      * @param limit the maximum number of hits, at least 1
-     * @throws HedgerowException INVALID_REQUEST if the graph has no such index
+     * @throws HedgerowException INVALID_REQUEST if the graph has no such index, and is too large
+     *     for a scan
      */
     public RowSearch.RankedHits search(String text, int limit) {
         return search(text, new float[0], limit);

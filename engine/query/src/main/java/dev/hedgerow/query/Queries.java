@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -467,14 +468,29 @@ public final class Queries {
         versions.drop(graph);
     }
 
-    /** Infers the schema of an open graph from the entities that readers of an address see. */
-    public ObservedSchema observe(Graph graph, ViewAddress at, String owner, Duration timeout) {
+    /** Computes something from the version that readers of an address see, as admitted work. */
+    public <T> T inspect(
+            Graph graph,
+            ViewAddress at,
+            String owner,
+            Duration timeout,
+            BiFunction<GraphVersion, ResourceAccount, T> work) {
         GraphVersion version =
                 releases.read(
                         graph,
                         at,
                         address -> versions.get(graph, address, clock.deadline(timeout)));
-        return admit(owner, timeout, account -> ObservedSchema.of(version.data(), account));
+        return admit(owner, timeout, account -> work.apply(version, account));
+    }
+
+    /** Infers the schema of an open graph from the entities that readers of an address see. */
+    public ObservedSchema observe(Graph graph, ViewAddress at, String owner, Duration timeout) {
+        return inspect(
+                graph,
+                at,
+                owner,
+                timeout,
+                (version, account) -> ObservedSchema.of(version.data(), account));
     }
 
     /** Caps the working memory of each token at the supplied bytes, unless they are 0. */

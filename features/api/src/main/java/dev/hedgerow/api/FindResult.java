@@ -112,7 +112,7 @@ public final class FindResult {
      * The hits of a search, best first.
      *
      * @param missingVectors rows whose vector is not computed yet. Only their words can find them.
-     * @param warnings name the vector indexes that could not be searched
+     * @param warnings name the indexes that are missing or could not be searched
      */
     public record SearchResult(
             String graph,

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param open whether the graph takes any labels and properties. Then {@code nodes} and {@code
  *     edges} are what its entities look like, if {@code counts} was requested: each label, and each
  *     relationship type between two first labels.
- * @param searchable whether it has a full-text index or vectors, which a search needs
+ * @param searchable whether it has a full-text index or vectors, so a search needs no scan
  * @param counts the number of nodes or edges by type
  * @param captions by label, the property that the rules of the graph give as the name of its nodes
  */

@@ -91,6 +91,16 @@ public final class Authorizer {
         return allows(principal, creating(name));
     }
 
+    /** Whether {@link #mayCreate} can hold for some name. */
+    public static boolean mayCreateSome(Principal principal) {
+        return allows(
+                principal,
+                grant ->
+                        grant.rule().isEmpty()
+                                ? inTenant(Privilege.CREATE).test(grant)
+                                : grant.has(Privilege.CREATE));
+    }
+
     static boolean allows(Principal principal, Predicate<Grant> request) {
         return principal.allowing(request).isPresent();
     }

@@ -15,9 +15,11 @@ import dev.hedgerow.server.cell.Gateway;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.mcp.McpRoute;
 import dev.hedgerow.server.node.ClusterStart;
+import dev.hedgerow.server.node.KeptPorts;
 import dev.hedgerow.server.node.Node;
 import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeFiles;
+import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.node.PeerDiscovery;
 import dev.hedgerow.server.rest.RestContext;
@@ -27,7 +29,6 @@ import dev.hedgerow.server.status.StatusRoutes;
 import dev.hedgerow.server.trace.OtlpTracer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ public final class Server implements AutoCloseable {
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final StatusRoutes status;
     private final Optional<NodeTls> tls;
+    private final KeptPorts ports;
     private final HttpServer httpServer;
     private volatile Optional<Node> node = Optional.empty();
     private volatile Optional<DynamoDbEndpoint> tables = Optional.empty();
@@ -99,10 +101,14 @@ public final class Server implements AutoCloseable {
                 new Liveness(world, () -> node.map(Node::vitals).orElse(Liveness.Vitals.NONE));
         status = new StatusRoutes(liveness, this::checks, () -> version, meters, world.random());
         tls = NodeTls.of(configuration, world);
+        ports = new KeptPorts(settings.managed());
         httpServer =
                 HttpServer.start(
                         new HttpServer.Settings(
-                                new InetSocketAddress(configuration.bind(), configuration.port()),
+                                ports.choose(
+                                        NodeOption.PORT,
+                                        configuration.bind(),
+                                        configuration.port()),
                                 files.uploads(),
                                 settings.hosts(),
                                 settings.limits(),
@@ -110,6 +116,7 @@ public final class Server implements AutoCloseable {
                         allRoutes(),
                         world,
                         meters);
+        ports.keep(NodeOption.PORT, httpServer.port());
     }
 
     private Routes allRoutes() {
@@ -163,7 +170,10 @@ public final class Server implements AutoCloseable {
         BoltServer server =
                 BoltEndpoint.open(
                         new BoltServer.Settings(
-                                new InetSocketAddress(configuration.bind(), requested.port()),
+                                ports.choose(
+                                        NodeOption.BOLT_PORT,
+                                        configuration.bind(),
+                                        requested.port()),
                                 tls.map(Function.identity()),
                                 limits,
                                 settings.version(),
@@ -176,6 +186,7 @@ public final class Server implements AutoCloseable {
                         meters,
                         world);
         bolt = Optional.of(server);
+        ports.keep(NodeOption.BOLT_PORT, server.port());
         return server;
     }
 

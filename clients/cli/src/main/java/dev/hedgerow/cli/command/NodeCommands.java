@@ -85,7 +85,9 @@ public final class NodeCommands {
     private void print(Operation.Page inFlight) {
         session.table(OperationCommands.table(inFlight.operations()), "No operations are running.");
         if (inFlight.next().isPresent()) {
-            session.print("and more; 'hedgerow operation list --in-flight' lists them");
+            session.print(
+                    "and more; %s lists them"
+                            .formatted(session.quotedCommand("operation list --in-flight")));
         }
     }
 

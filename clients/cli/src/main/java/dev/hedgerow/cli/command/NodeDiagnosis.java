@@ -114,7 +114,7 @@ final class NodeDiagnosis {
                                                                 .formatted(
                                                                         TextFormat.bytes(
                                                                                 retained))),
-                                "hedgerow source show " + source.graph()));
+                                session.command("source show " + source.graph())));
     }
 
     private void good(String check, String found) {
@@ -270,7 +270,7 @@ final class NodeDiagnosis {
                             .formatted(
                                     TextFormat.plural(freshness.commits(), "commit"),
                                     TextFormat.duration(Duration.ofMillis(freshness.lagMs()))),
-                    "hedgerow release promote %s, or release follow".formatted(name));
+                    session.command("release promote " + name) + ", or release follow");
         }
     }
 
@@ -304,7 +304,7 @@ final class NodeDiagnosis {
                             .failure()
                             .map(Operation.OperationError::detail)
                             .orElse(operation.state()),
-                    "hedgerow operation show " + operation.id());
+                    session.command("operation show " + operation.id()));
         }
     }
 

@@ -26,27 +26,26 @@ record ReviewChangeList(Session session, String graph, String review) {
     void printFirst(ChangeView.Groups groups, String digest) {
         groups.groups().forEach(this::print);
         if (!groups.groups().isEmpty()) {
+            session.print(allChanges(groups));
             session.print(
-                    "%s: hedgerow review changes %s %s [ID]"
-                            .formatted(
-                                    groups.next().isPresent() ? "There are more" : "All values",
-                                    graph,
-                                    review));
-            session.print(
-                    "Leave some out: hedgerow review leave-out %s %s ID… --if-from %s --if-decisions %s --reason TEXT"
-                            .formatted(graph, review, groups.fromCommit(), digest));
+                    "Leave some out: "
+                            + session.command(
+                                    "review leave-out %s %s ID… --if-from %s --if-decisions %s --reason TEXT"
+                                            .formatted(
+                                                    graph, review, groups.fromCommit(), digest)));
         }
+    }
+
+    private String allChanges(ChangeView.Groups groups) {
+        return (groups.next().isPresent() ? "There are more: " : "All values: ")
+                + session.command("review changes %s %s".formatted(graph, review))
+                + " [ID]";
     }
 
     void printMerged() {
         ChangeView.Groups groups = page(Optional.empty(), Optional.empty(), PageRequest.FIRST);
         groups.groups().forEach(this::print);
-        session.print(
-                "%s: hedgerow review changes %s %s [ID]"
-                        .formatted(
-                                groups.next().isPresent() ? "There are more" : "All values",
-                                graph,
-                                review));
+        session.print(allChanges(groups));
     }
 
     private void print(ChangeView.Group group) {
@@ -122,13 +121,16 @@ record ReviewChangeList(Session session, String graph, String review) {
                             session.print(
                                     result.commit()
                                             .map(commit ->
-                                                    "Left out %s. Merge the rest with: hedgerow review merge %s %s --if-from %s"
+                                                    "Left out %s. Merge the rest with: %s"
                                                             .formatted(
                                                                     TextFormat.plural(
                                                                             result.rows(), "row"),
-                                                                    graph,
-                                                                    review,
-                                                                    commit))
+                                                                    session.command(
+                                                                            "review merge %s %s --if-from %s"
+                                                                                    .formatted(
+                                                                                            graph,
+                                                                                            review,
+                                                                                            commit))))
                                             .orElse(
                                                     "Nothing was left out. To let these go too, add --with-dependents"));
                         });
@@ -161,30 +163,38 @@ record ReviewChangeList(Session session, String graph, String review) {
     }
 
     /** What a reviewer can do now. */
-    static String nextStep(Review review, Review.Effect effect) {
+    String nextStep(Review review, Review.Effect effect) {
         if (effect.openConflicts() > 0) {
-            return "Resolve the conflicts in the console, or with: hedgerow review resolve %s %s 'CONFLICT=ours|theirs|base'…"
-                    .formatted(review.graph(), review.id());
+            return "Resolve the conflicts in the console, or with: "
+                    + session.command(
+                            "review resolve %s %s 'CONFLICT=ours|theirs|base'…"
+                                    .formatted(review.graph(), review.id()));
         }
         if (!effect.violations().isEmpty()) {
             return "It cannot be merged as it is: change its decisions, or return it with 'hedgerow review return'";
         }
         String merge =
-                "hedgerow review merge %s %s --if-from %s --if-decisions %s"
-                        .formatted(
-                                review.graph(),
-                                review.id(),
-                                effect.fromCommit(),
-                                effect.decisions());
+                session.command(
+                        "review merge %s %s --if-from %s --if-decisions %s"
+                                .formatted(
+                                        review.graph(),
+                                        review.id(),
+                                        effect.fromCommit(),
+                                        effect.decisions()));
         if (review.approvals().filter(all -> all.users().size() < all.needed()).isPresent()) {
-            return "Approve it with: " + merge.replace("review merge", "review approve");
+            return "Approve it with: " + merge.replaceFirst("review merge", "review approve");
         }
         String advice =
                 effect.failedChecks().size() > effect.checksNotRun().size()
-                        ? "See the rows with 'hedgerow check run %s@%s'"
-                                .formatted(review.graph(), review.from())
-                        : "A review runs the checks as %1$s has them: see 'hedgerow check list %2$s@%1$s'"
-                                .formatted(review.into(), review.graph());
+                        ? "See the rows with "
+                                + session.quotedCommand(
+                                        "check run %s@%s".formatted(review.graph(), review.from()))
+                        : "A review runs the checks as %s has them: see %s"
+                                .formatted(
+                                        review.into(),
+                                        session.quotedCommand(
+                                                "check list %s@%s"
+                                                        .formatted(review.graph(), review.into())));
         return effect.objection()
                 .orElse(
                         effect.failedChecks().isEmpty()

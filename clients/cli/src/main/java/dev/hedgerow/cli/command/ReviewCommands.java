@@ -174,10 +174,13 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 && each.conflict().kind().equals(MergeCommands.COLLISION)
                                 && each.conflict().base().commit().isEmpty())) {
             session.print(
-                    "Keep the colliding entities of both branches with: hedgerow branch unify %s %s --into %s"
-                            .formatted(review.graph(), review.from(), review.into()));
+                    "Keep the colliding entities of both branches with: "
+                            + session.command(
+                                    "branch unify %s %s --into %s"
+                                            .formatted(
+                                                    review.graph(), review.from(), review.into())));
         } else {
-            session.print(ReviewChangeList.nextStep(review, effect));
+            session.print(changes.nextStep(review, effect));
         }
         return 0;
     }
@@ -321,11 +324,12 @@ public final class ReviewCommands implements PlainCommand.Group {
                 graph.decideReview(id, new Review.DecideReview(decisions)),
                 r ->
                         session.print(
-                                "Stored %s. See the result with: hedgerow review show %s %s"
+                                "Stored %s. See the result with: %s"
                                         .formatted(
                                                 TextFormat.plural(decisions.size(), "decision"),
-                                                r.graph(),
-                                                r.id())));
+                                                session.command(
+                                                        "review show %s %s"
+                                                                .formatted(r.graph(), r.id())))));
     }
 
     private static Map<String, String> sides(List<String> choices) {

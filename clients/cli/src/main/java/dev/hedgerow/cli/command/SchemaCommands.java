@@ -243,8 +243,10 @@ public final class SchemaCommands {
         }
         if (!session.json()) {
             session.print(
-                    "%s changes the graphs. 'hedgerow operation cancel %s' pauses it, and the same command continues."
-                            .formatted(begun.id(), begun.id()));
+                    "%s changes the graphs. %s pauses it, and the same command continues."
+                            .formatted(
+                                    begun.id(),
+                                    session.quotedCommand("operation cancel " + begun.id())));
         }
         return OperationCommands.watch(session, begun.id());
     }

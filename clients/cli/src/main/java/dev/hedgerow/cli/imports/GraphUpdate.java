@@ -241,8 +241,10 @@ final class GraphUpdate {
         if (!ended.succeeded()) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
-                    "The schema of %s could not be changed: see 'hedgerow operation show %s'"
-                            .formatted(context.address(), ended.id()));
+                    "The schema of %s could not be changed: see %s"
+                            .formatted(
+                                    context.address(),
+                                    session.quotedCommand("operation show " + ended.id())));
         }
     }
 }

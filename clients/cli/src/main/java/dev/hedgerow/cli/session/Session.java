@@ -10,6 +10,7 @@ import dev.hedgerow.client.ManagedNode;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ShellWords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -253,6 +254,20 @@ public final class Session {
                             world);
         }
         return Optional.ofNullable(managed);
+    }
+
+    /**
+     * A command for the user that runs as printed, also on the directory of {@code --open}.
+     *
+     * @param arguments shell words, for example {@code review show memory rv_1}
+     */
+    public String command(String arguments) {
+        return ShellWords.command(arguments, options.open.map(this::absolute));
+    }
+
+    /** {@link #command} within a sentence, in quotes that differ from those of the directory. */
+    public String quotedCommand(String arguments) {
+        return (options.open.isPresent() ? "`%s`" : "'%s'").formatted(command(arguments));
     }
 
     /** The configuration of an agent passes through no shell, which would expand the tilde. */

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -113,19 +112,18 @@ public final class Hold implements AutoCloseable {
         return Json.MAPPER.readerForMapOf(String.class).readValue(welcome.path("settings"));
     }
 
-    /** The flags with which a successor gets the same ports, as far as they are free. */
-    public List<String> formerPorts() {
-        int bolt = welcome.path("boltPort").asInt();
-        return List.of("--port", ifFree(url().getPort()), "--bolt-port", ifFree(bolt));
-    }
-
-    private static String ifFree(int port) {
-        try (var probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress(LOOPBACK, port));
-            return Integer.toString(port);
-        } catch (IOException _) {
-            return "0";
+    /** Asks for a link that signs a browser in once. */
+    public String signInLink() throws IOException {
+        channel.configureBlocking(true);
+        channel.socket().getOutputStream().write("console\n".getBytes(UTF_8));
+        // the node sends one line for each message, so the reader takes nothing else
+        String link =
+                new BufferedReader(new InputStreamReader(channel.socket().getInputStream(), UTF_8))
+                        .readLine();
+        if (link == null) {
+            throw new EOFException("the node has ended the hold");
         }
+        return link;
     }
 
     /** Whether the process still has its end, and so its ports. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All text indexes give one ranking, by the sum of their BM25 scores. The vector indexes of each
  * model give one, by the best similarity. Reciprocal rank fusion (Cormack, Clarke and Büttcher,
- * SIGIR 2009) combines them.
+ * SIGIR 2009) combines them. Without any index, {@link TextScan} chooses the strings to read.
  */
 public final class HybridSearch {
     /**
@@ -82,7 +82,7 @@ public final class HybridSearch {
 
     private HybridSearch() {}
 
-    /** Whether a schema has anything to search. */
+    /** Whether a schema has an index to search. */
     public static boolean isPossible(Schema schema) {
         return !SearchPlan.indexes(schema).isEmpty();
     }
@@ -105,6 +105,9 @@ public final class HybridSearch {
         SearchPlan plan;
         try (GraphView view = queries.releases().view(graph, at)) {
             plan = new SearchPlan(view.schema(), request, queries::hasModel);
+        }
+        if (plan.needsScan()) {
+            plan.add(queries.inspect(graph, at, owner, request.timeout(), plan::scan));
         }
         var query =
                 new QueryRequest(

@@ -1,9 +1,11 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.database.RowSearch;
 import dev.hedgerow.database.RowSearch.RankRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
@@ -199,17 +201,30 @@ final class SearchPlan {
             throw invalid(
                     "'model' is for vector indexes without @embed, when no vector is given. None is searched.");
         }
-        if (spaces.isEmpty() && texts.isEmpty()) {
+        if (needsScan() && request.weights().text() == 0) {
             throw invalid(
-                    "There is no index to search.%s %s"
-                            .formatted(
-                                    reasons,
-                                    request.weights().text() == 0
-                                            ? "With a text weight of 0, it needs a vector index."
-                                            : schema.isOpen()
-                                                    ? "CREATE FULLTEXT INDEX declares one."
-                                                    : "Add @index(text) to a string property of the schema."));
+                    "There is no index to search.%s With a text weight of 0, it needs a vector index."
+                            .formatted(reasons));
         }
+    }
+
+    /** Whether no index can answer the request. */
+    boolean needsScan() {
+        return spaces.isEmpty() && texts.isEmpty();
+    }
+
+    TextScan scan(GraphVersion version, ResourceAccount account) {
+        boolean takesAll = request.types().isEmpty();
+        return new TextScan(
+                version,
+                label -> takesAll || labels.contains(label),
+                type -> takesAll || types.contains(type),
+                account);
+    }
+
+    void add(TextScan scan) {
+        scan.targets().forEach(target -> texts.add(Map.of("target", target, "isFiltered", false)));
+        warnings.addAll(scan.warnings());
     }
 
     private static HedgerowException invalid(String sentence) {

@@ -45,7 +45,6 @@ final class ClassicServer {
         var _ =
                 McpServer.sync(transport)
                         .serverInfo("hedgerow", version)
-                        .instructions(tools.catalog().instructions())
                         .capabilities(
                                 McpSchema.ServerCapabilities.builder()
                                         .tools(false)
@@ -79,7 +78,7 @@ final class ClassicServer {
 
     /**
      * Answers a request on the calling thread. This library has the same tools for every caller, so
-     * the list and the stored queries bypass it.
+     * the list, the instructions and the stored queries bypass it.
      */
     McpSchema.JSONRPCResponse answer(
             McpTransportContext context, McpSchema.JSONRPCRequest request) {
@@ -104,8 +103,21 @@ final class ClassicServer {
                                 json.convertValue(params, CallToolRequest.class)));
             }
         }
-        return Objects.requireNonNull(
-                Objects.requireNonNull(transport.handler).handleRequest(context, request).block());
+        McpSchema.JSONRPCResponse response =
+                Objects.requireNonNull(
+                        Objects.requireNonNull(transport.handler)
+                                .handleRequest(context, request)
+                                .block());
+        return response.result() instanceof McpSchema.InitializeResult welcome
+                ? McpSchema.JSONRPCResponse.result(
+                        request.id(),
+                        new McpSchema.InitializeResult(
+                                welcome.protocolVersion(),
+                                welcome.capabilities(),
+                                welcome.serverInfo(),
+                                tools.instructions(caller),
+                                welcome.meta()))
+                : response;
     }
 
     private String withResources(

@@ -64,7 +64,6 @@ final class CurrentServer {
         this.server =
                 McpServer.builder()
                         .serverInfo(Implementation.builder("hedgerow", version).build())
-                        .instructions(tools.catalog().instructions())
                         .jsonMapper(json)
                         .requestStateCodec(
                                 HmacRequestStateCodec.builder()
@@ -96,6 +95,16 @@ final class CurrentServer {
         McpTransportResponse response = server.handleBlocking(context, request).block();
         if (response == null) {
             throw new IllegalStateException("There is no response to " + request.method());
+        }
+        if (request.method().equals("server/discover")
+                && response instanceof McpTransportResponse.Result result
+                && result.response().result() instanceof Map<?, ?> common) {
+            // the library has the same instructions for every caller
+            var own = new LinkedHashMap<Object, Object>(common);
+            own.put("instructions", tools.instructions(ToolSet.caller(context)));
+            own.putAll(Map.of("ttlMs", 0, "cacheScope", "private"));
+            return McpTransportResponse.result(
+                    new JsonRpc.JSONRPCResponse(JsonRpc.JSONRPC_VERSION, request.id(), own, null));
         }
         return response;
     }

@@ -3,7 +3,6 @@ package dev.hedgerow.server.mcp;
 import dev.hedgerow.api.SignIn;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Problems;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.SignIns;
@@ -140,14 +139,12 @@ public final class McpRoute {
     }
 
     private boolean exceedsScope(Principal principal, JsonRpc.JSONRPCRequest request) {
-        return principal.kind() == Principal.Kind.AGENT
-                && !principal.ceiling().orElseThrow().has(Privilege.WRITE)
-                && request.method().equals("tools/call")
+        return request.method().equals("tools/call")
                 && request.params() instanceof Map<?, ?> params
                 && servers().tools().catalog().tools().stream()
                         .anyMatch(tool ->
                                 tool.name().equals(params.get("name"))
-                                        && tool.effect() != ToolDescription.Effect.READ);
+                                        && CallerAccess.exceedsScope(principal, tool));
     }
 
     /** Two first requests can each create servers, which are equal. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.GraphEndpoints;
 import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** The tools that read graphs and their history. */
 final class ReadTools {
     private static final int GRAPHS = 25;
+    private static final int BRANCHES = 50;
     static final int ROWS = 50;
     private static final int CHANGES = 50;
     private static final int COMMITS = 20;
@@ -46,6 +48,8 @@ final class ReadTools {
         return Map.of(
                 "list_graphs",
                 ReadTools::graphs,
+                "list_branches",
+                ReadTools::branches,
                 "describe_schema",
                 ReadTools::schema,
                 "query",
@@ -77,6 +81,22 @@ final class ReadTools {
         }
         var content = fields(page, "next", "offline");
         content.put("graphs", graphs);
+        return new Content(content);
+    }
+
+    private static ToolAnswer branches(ToolCall call) {
+        var request =
+                new BranchEndpoints.PageOfGraph(
+                        call.graph(), new PageRequest(BRANCHES, call.optional("after")));
+        Map<String, Object> page = call.send(BranchEndpoints.LIST_BRANCHES, request);
+        var branches = new ArrayList<Map<String, Object>>();
+        for (Object each : list(page, "branches")) {
+            var branch = fields((Map<?, ?>) each, "name", "owner", "ahead", "behind", "expiresAt");
+            branch.put("writable", list((Map<?, ?>) each, "may").contains("write"));
+            branches.add(branch);
+        }
+        var content = fields(page, "graph", "next");
+        content.put("branches", branches);
         return new Content(content);
     }
 
@@ -179,7 +199,8 @@ final class ReadTools {
      * @param rest says how to get more than this number of rows
      */
     static Map<String, Object> rows(Map<String, Object> result, IntFunction<String> rest) {
-        List<?> rows = list(result, "rows");
+        List<?> rows =
+                list(result, "rows").stream().map(row -> AnswerValues.row((List<?>) row)).toList();
         List<Object> shown = AnswerSize.fitting(rows);
         boolean truncated =
                 Boolean.TRUE.equals(result.get("truncated")) || shown.size() < rows.size();
@@ -230,7 +251,7 @@ final class ReadTools {
     private static Map<String, Object> hit(Map<?, ?> hit) {
         Map<String, Object> shown = fields(hit, "node", "edge");
         shown.replaceAll((_, entity) -> {
-            var copy = new LinkedHashMap<Object, Object>((Map<?, ?>) entity);
+            var copy = AnswerValues.object((Map<?, ?>) entity);
             copy.computeIfPresent(
                     "properties", (_, properties) -> shortened((Map<?, ?>) properties));
             return copy;

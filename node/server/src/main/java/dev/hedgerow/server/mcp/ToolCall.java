@@ -2,14 +2,18 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.http.LocalRequests;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.server.rest.RestContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,8 @@ record ToolCall(
         ToolSet.Caller caller,
         LocalRequests requests) {
     private static final String KEY = "idempotency_key";
+    private static final Pattern QUOTED_COMMAND =
+            Pattern.compile("'hedgerow (?!(?:help|login|up)\\b|[^']*--open)([a-z][\\w ./@-]*)'");
 
     String text(String name) {
         return String.valueOf(arguments.get(name));
@@ -57,11 +63,20 @@ record ToolCall(
      * @param arguments shell words, for example {@code review show memory rv_1}
      */
     String command(String arguments) {
-        return "hedgerow "
-                + arguments
-                + caller.directory()
-                        .map(path -> " --open " + ShellWords.quoted(path.toString()))
-                        .orElse("");
+        return ShellWords.command(arguments, caller.directory().map(Path::toString));
+    }
+
+    /** Completes the commands that a failure quotes, because its origin knows no directory. */
+    HedgerowException withCommands(HedgerowException failure) {
+        Matcher quoted = QUOTED_COMMAND.matcher(String.valueOf(failure.getMessage()));
+        if (caller.directory().isEmpty() || !quoted.find()) {
+            return failure;
+        }
+        String message =
+                quoted.replaceAll(
+                        found -> Matcher.quoteReplacement("`" + command(found.group(1)) + "`"));
+        return HedgerowException.refused(
+                failure.failure(), message, failure.context(), failure.violations());
     }
 
     /** The address of a review in the console. */

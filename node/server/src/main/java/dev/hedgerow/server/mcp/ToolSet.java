@@ -73,11 +73,20 @@ final class ToolSet {
         return requests;
     }
 
+    /** The instructions for a caller. Only a catalog that shows branches describes its own. */
+    String instructions(Caller caller) {
+        return catalog.instructions()
+                + (functions.containsKey("list_branches")
+                        ? CallerAccess.describe(new ToolCall(Map.of(), Map.of(), caller, requests))
+                        : "");
+    }
+
     /** The tools of a caller. */
     List<ToolDescription> list(Caller caller) {
         StoredTools stored = stored(caller);
         var tools =
                 new ArrayList<>(stored.isLimited() ? List.<ToolDescription>of() : catalog.tools());
+        tools.removeIf(tool -> !CallerAccess.canUse(caller.principal(), tool));
         stored.list().forEach(tool -> tools.add(tool.description()));
         return tools;
     }
@@ -111,15 +120,16 @@ final class ToolSet {
             Map<String, Object> arguments,
             Map<String, String> decisions,
             Caller caller) {
+        var call = new ToolCall(arguments, decisions, caller, requests);
         try {
-            return tool.function().call(new ToolCall(arguments, decisions, caller, requests));
+            return tool.function().call(call);
         } catch (HedgerowException e) {
             // the forwarder does not know whether a stored query writes
             throw e.failure() == Failure.OUTCOME_UNKNOWN
                             && tool.description().effect() == ToolDescription.Effect.READ
                     ? HedgerowException.causedBy(
                             e, Failure.UNAVAILABLE, "The node with the graph did not answer")
-                    : e;
+                    : call.withCommands(e);
         }
     }
 
@@ -151,7 +161,7 @@ final class ToolSet {
         content.put("next_step", nextStep(e.failure()));
         for (String list : List.of("violations", "conflicts")) {
             if (problem.get(list) instanceof List<?> all) {
-                content.put(list, AnswerSize.fitting(all));
+                content.put(list, AnswerSize.fitting(AnswerValues.list(all)));
             }
         }
         return content;

@@ -268,7 +268,7 @@ final class WriteTools {
         for (Object each : ReadTools.list(call.requests().problem(e), CONFLICTS)) {
             conflicts.add(
                     ReadTools.fields(
-                            (Map<?, ?>) each,
+                            AnswerValues.object((Map<?, ?>) each),
                             "entity",
                             "caption",
                             "property",
@@ -321,7 +321,14 @@ final class WriteTools {
         content.put("link", call.link(graph, id));
         content.put(
                 "next_step",
-                "Your token may not write to this branch. Tell the user that the request waits at `link`, or with: "
+                "Your token may not write to this branch. Tell the user that the request waits at `link`"
+                        + call.caller()
+                                .directory()
+                                .map(_ ->
+                                        ", which they open with `%s`"
+                                                .formatted(call.command("console")))
+                                .orElse("")
+                        + ", or with: "
                         + call.command("review show %s %s".formatted(graph, id))
                         + (ReadTools.list(preview, CONFLICTS).isEmpty()
                                 ? ""

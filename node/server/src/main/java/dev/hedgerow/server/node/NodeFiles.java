@@ -50,6 +50,7 @@ public final class NodeFiles {
                     "token",
                     "token.new",
                     "node.json",
+                    KeptPorts.FILE,
                     "restored",
                     "identity",
                     "cluster");

@@ -4194,7 +4194,7 @@ components:
         version: {type: integer}
         text: {type: string, description: "In the schema language"}
         open: {type: boolean, description: "Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels."}
-        searchable: {type: boolean, description: "Whether it has a full-text index or vectors, which a search needs"}
+        searchable: {type: boolean, description: "Whether it has a full-text index or vectors, so a search needs no scan"}
         captions: {type: object, additionalProperties: {type: string}, description: "By label, the property that the rules of the graph give as the name of its nodes"}
         nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
         edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
@@ -4267,7 +4267,7 @@ components:
         commit: {type: string}
         hits: {type: array, items: {$ref: "#/components/schemas/SearchHit"}}
         missingVectors: {type: integer, description: "Rows whose vector is not computed yet. Only their words can find them."}
-        warnings: {type: array, items: {type: string}, description: "Name the vector indexes that could not be searched"}
+        warnings: {type: array, items: {type: string}, description: "Name the indexes that are missing or could not be searched"}
     Self:
       description: "The caller and its permissions."
       type: object

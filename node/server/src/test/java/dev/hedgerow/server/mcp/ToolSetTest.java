@@ -1,6 +1,7 @@
 package dev.hedgerow.server.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.core.Principal;
@@ -9,6 +10,7 @@ import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,17 +19,42 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The failures of tools. */
 class ToolSetTest {
+    private final ToolSet tools =
+            new ToolSet(new LocalRequests(List.of()), Environment.system().clock());
+    private final ToolSet.Caller caller =
+            new ToolSet.Caller(
+                    "token",
+                    Optional.empty(),
+                    "",
+                    Principal.ofNode("a", "a", "t", Privilege.WRITE),
+                    Optional.of(Path.of("/ann's notes")));
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    See 'hedgerow operation watch op_1'.   | See `hedgerow operation watch op_1 --open '/ann'\\''s notes'`.
+                    See 'hedgerow help gq'.                | See 'hedgerow help gq'.
+                    See 'hedgerow status --open '/other''. | See 'hedgerow status --open '/other''.
+                    """)
+    void commandInAFailureNamesTheDirectory(String message, String expected) {
+        var failing =
+                new ToolSet.Tool(
+                        tools.find("query", caller).orElseThrow().description(),
+                        _ -> {
+                            throw HedgerowException.of(Failure.WRONG_STATE, message);
+                        });
+
+        assertThatThrownBy(() -> tools.call(failing, Map.of(), Map.of(), caller))
+                .hasMessage(expected);
+    }
+
     @ParameterizedTest
     @CsvSource({"list_queries, UNAVAILABLE", "run_query, OUTCOME_UNKNOWN"})
     void onlyAToolThatWritesHasAnUnknownOutcome(String name, Failure expected) {
-        var tools = new ToolSet(new LocalRequests(List.of()), Environment.system().clock());
-        var caller =
-                new ToolSet.Caller(
-                        "token",
-                        Optional.empty(),
-                        "",
-                        Principal.ofNode("a", "a", "t", Privilege.WRITE),
-                        Optional.empty());
+
         var lost =
                 new ToolSet.Tool(
                         tools.find(name, caller).orElseThrow().description(),

@@ -203,10 +203,70 @@ final class SearchTest {
     }
 
     @Test
+    void typedGraphWithoutAnIndexIsScanned() {
+        String schema =
+"""
+node Town { name: String @key  size: I32?  tags: [String]? }
+node Lake { name: String @key  size: String? }
+edge Near: Town -> Lake { why: String }
+""";
+        ok(server.post("/v1/graphs", Map.of("name", "plain", "schema", schema)));
+        assertThat(hits("plain", "text", "swan")).isEmpty();
+        query(
+                "plain",
+                "main",
+                "CREATE (:Town {name: 'Ulm', size: 1, tags: ['swan']})-[:Near {why: 'a swan'}]->(:Lake {name: 'Swan', size: 'large'})");
+
+        assertThat(hits("plain", "text", "swan")).containsExactlyInAnyOrder("Ulm", "Swan", "Near");
+        assertThat(hits("plain", "text", "swan", "types", List.of("Lake"))).containsExactly("Swan");
+        assertThat(search("plain", "text", "swan", "types", List.of("Town")).body())
+                .contains("@index(text)", "Town.name, Town.tags.");
+    }
+
+    @Test
+    void openGraphWithoutAnIndexIsScannedAndItsAdviceRuns() {
+        ok(server.post("/v1/graphs", Map.of("name", "loose")));
+        assertThat(hits("loose", "text", "swan")).isEmpty();
+        query(
+                "loose",
+                "main",
+                "CREATE (:`A b` {`c``d`: 'swan', n: 1})-[:SAW {why: 'swan'}]->(:B {text: 'a swan'})");
+        assertThat(hits("loose", "text", "swan")).hasSize(3);
+
+        for (List<String> types : List.of(List.of("SAW"), List.of("A b", "B"))) {
+            String at = "try" + types.size();
+            ok(server.post("/v1/graphs/loose/branches", Map.of("name", at)));
+            String warning =
+                    ok(search("loose", "text", "swan", "types", types, "at", at))
+                            .at("/warnings/0")
+                            .asString();
+            query("loose", at, warning.substring(warning.indexOf("CREATE")));
+
+            JsonNode indexed = ok(search("loose", "text", "swan", "at", at));
+            assertThat(indexed.get("hits")).hasSameSizeAs(types);
+            assertThat(indexed.get("warnings")).isEmpty();
+        }
+    }
+
+    @Test
+    void scanLeavesOutWhatExceedsItsLimitAndSaysSo() {
+        ok(server.post("/v1/graphs", Map.of("name", "wide")));
+        query(
+                "wide",
+                "main",
+                "CREATE (w:Wide), (:Small {text: 'swan'}) SET w = apoc.map.fromPairs([i IN range(0, 64) | ['p' + i, 'swan']])");
+
+        JsonNode found = ok(search("wide", "text", "swan"));
+
+        assertThat(found.get("hits")).hasSize(1);
+        assertThat(found.at("/warnings/1").asString()).contains("left out Wide");
+        assertThat(search("wide", "text", "swan", "types", List.of("Wide")).body())
+                .contains("invalid_request", "no index to search", "CREATE FULLTEXT INDEX");
+    }
+
+    @Test
     void requestThatCannotBeAnsweredSaysWhy() {
-        server.towns("towns");
-        assertThat(search("towns", "text", "a").body())
-                .contains("no index to search", "@index(text)");
+
         assertThat(search("typed", "text", " ").body()).contains("needs a 'text' or a 'vector'");
         assertThat(search("typed", "text", "a", "types", List.of("Nate")).body())
                 .contains("no type 'Nate'", "Note");

@@ -1,0 +1,161 @@
+package dev.hedgerow.cli.agent;
+
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.ManagedNode;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+/** The command {@code console}, with which a person reviews what agents wrote to a directory. */
+@Command
+public final class ConsoleCommand {
+    private static final int GRAPHS_MAX = 100;
+    private static final int REVIEWS_MAX = 20;
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    private final Session session;
+
+    public ConsoleCommand(Session session) {
+        this.session = session;
+    }
+
+    /**
+     * @param link signs a browser in once
+     * @param reviews the addresses of the first waiting reviews
+     */
+    record Opened(String link, List<String> reviews) {}
+
+    @Command(
+            name = "console",
+            description = "Open the waiting reviews of a directory in the browser, until Ctrl-C",
+            footer = {
+                "",
+                "It needs --open, and signs you in as the administrator. While it runs, the links that",
+                "agents have given you work. The variable BROWSER names the program that opens it.",
+                "",
+                "Example:",
+                "  hedgerow console --open ~/memory",
+            })
+    int open() throws IOException {
+        ManagedNode node =
+                session.managed(Map.of())
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.INVALID_REQUEST,
+                                        "This command needs --open DIR. The console of a server is at its URL"));
+        List<Review> waiting = waiting(session.node());
+        String page =
+                switch (waiting.size()) {
+                    case 0 -> "/";
+                    case 1 -> path(waiting.getFirst());
+                    default -> reviewsOf(waiting.getFirst().graph());
+                };
+        var opened =
+                new Opened(
+                        node.signInLink(page),
+                        waiting.stream().map(each -> node.url() + path(each)).toList());
+        var _ =
+                session.answer(
+                        opened,
+                        _ -> {
+                            waiting.forEach(each ->
+                                    session.print(
+                                            "%s%s  %s: %s"
+                                                    .formatted(
+                                                            node.url(),
+                                                            path(each),
+                                                            each.author(),
+                                                            each.title())));
+                            session.print(waiting.isEmpty() ? "No review waits." : "");
+                            session.print("Sign in, once, at " + opened.link());
+                            session.print("The console runs until you press Ctrl-C.");
+                        });
+        session.terminal().check();
+        browse(node, page);
+        while (true) {
+            session.environment().clock().sleep(POLL);
+            // this starts the node again after a crash, and fails if the directory is gone
+            var _ = node.url();
+        }
+    }
+
+    private static List<Review> waiting(HedgerowClient node) {
+        var waiting = new ArrayList<Review>();
+        for (Graph graph : node.graphs().list(Optional.of(GRAPHS_MAX), Optional.empty()).graphs()) {
+            if (waiting.size() < REVIEWS_MAX) {
+                var request =
+                        new ReviewEndpoints.ListReviewsRequest(
+                                graph.name(),
+                                Optional.of("open"),
+                                PageRequest.first(REVIEWS_MAX - waiting.size()));
+                waiting.addAll(node.call(ReviewEndpoints.LIST_REVIEWS, request).reviews());
+            }
+        }
+        return waiting;
+    }
+
+    private static String reviewsOf(String graph) {
+        return "/g/%s/reviews"
+                .formatted(URLEncoder.encode(graph, StandardCharsets.UTF_8).replace("+", "%20"));
+    }
+
+    private static String path(Review review) {
+        return reviewsOf(review.graph()) + "/" + review.id();
+    }
+
+    /**
+     * Other users can read a command line, so the browser gets its link from a private file, as in
+     * Jupyter. That link has its own code, so the printed one stays valid.
+     */
+    private void browse(ManagedNode node, String page) {
+        String opener = System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open";
+        Optional<String> browser =
+                session.variable("BROWSER")
+                        .or(() -> Optional.of(opener).filter(_ -> session.terminal().live()));
+        if (browser.filter(name -> !name.isBlank()).isEmpty()) {
+            return;
+        }
+        try {
+            Path file = node.directory().resolve("scratch/console.html");
+            Files.writeString(
+                    file,
+                    "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\">"
+                            .formatted(node.signInLink(page)));
+            // Job control keeps the browser out of the process group that Ctrl-C ends.
+            var _ =
+                    new ProcessBuilder(
+                                    "bash",
+                                    "-c",
+                                    "set -m; \"$@\" &",
+                                    "hedgerow",
+                                    browser.get(),
+                                    file.toString())
+                            .redirectInput(Path.of("/dev/null").toFile())
+                            .redirectOutput(Redirect.DISCARD)
+                            .redirectError(Redirect.DISCARD)
+                            .start();
+        } catch (IOException e) {
+            session.terminal()
+                    .err()
+                    .println(
+                            "No browser was started (%s): open the link yourself"
+                                    .formatted(e.getMessage()));
+        }
+    }
+}
