@@ -177,8 +177,15 @@ class Reviews:
         return self._send("POST", self._path(_id(review), "return"), {"message": message}, key)
 
     def close(self, review: Review | str, reason: str = "", *, key: str | None = None) -> Review:
-        """Ends a review without a merge."""
-        return self._send("POST", self._path(_id(review), "close"), {"reason": reason}, key)
+        """Ends a review without a merge.
+
+        The review of a memory is rejected: the rows that the given `Review` has leave the agent's
+        branch. If the agent has proposed more since, nothing is changed.
+        """
+        body = {"reason": reason}
+        if isinstance(review, Review) and review.standing:
+            body["ifFrom"] = review.commit
+        return self._send("POST", self._path(_id(review), "close"), body, key)
 
     def undo(self, review: Review | str, *, key: str | None = None) -> Review:
         """Opens a review that undoes the merge of this one."""

@@ -299,7 +299,9 @@ export function MergeCard({
                         void action.run((onLost) =>
                             requestOnce(
                                 `${path}/${answer}`,
-                                answer === "return" ? { message: text } : { reason: text },
+                                answer === "return"
+                                    ? { message: text }
+                                    : { reason: text, ifFrom: review.standing ? effect.fromCommit : undefined },
                                 onLost,
                             ).then(() => setAnswer(null)),
                         )

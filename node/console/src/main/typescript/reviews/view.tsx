@@ -193,7 +193,7 @@ function OpenReview({
                             drawing={{ review: review.id, version, into: review.into }}
                             from={review.from}
                             schema={schema}
-                            mayWrite={may(review.from, "write")}
+                            mayWrite={may(review.from, "write") && !review.standing}
                             onCommitted={() => void commit()}
                             counts={pages[0]!.summary}
                             changes={samples}

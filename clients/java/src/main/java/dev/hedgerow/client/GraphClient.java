@@ -396,7 +396,12 @@ public final class GraphClient {
      * @param reason for its author; may be empty
      */
     public Review closeReview(String id, String reason) {
-        var body = Optional.of(new Review.CloseReview(Optional.of(reason)));
+        return closeReview(id, new Review.CloseReview(Optional.of(reason), Optional.empty()));
+    }
+
+    /** Closes a review, if it has the commit that the request names. */
+    public Review closeReview(String id, Review.CloseReview request) {
+        var body = Optional.of(request);
         return transport.call(
                 ReviewEndpoints.CLOSE_REVIEW, new CloseReviewRequest(graph, id, body));
     }

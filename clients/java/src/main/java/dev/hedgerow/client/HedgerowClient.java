@@ -7,6 +7,8 @@ import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Paged;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Environment;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -105,7 +107,18 @@ public final class HedgerowClient {
 
     /** The tools for agents. */
     public McpMessages mcp() {
-        return new McpMessages(transport);
+        return new McpMessages(transport, "/mcp");
+    }
+
+    /**
+     * The tools that use a graph as a memory. Their writes open no review: the caller proposes when
+     * its conversation ends.
+     */
+    public McpMessages memoryTools(String graph) {
+        return new McpMessages(
+                transport,
+                "/mcp/memory/%s?propose=false"
+                        .formatted(URLEncoder.encode(graph, StandardCharsets.UTF_8)));
     }
 
     /** Makes this client ask for its token at each request, for one that expires, such as a JWT. */

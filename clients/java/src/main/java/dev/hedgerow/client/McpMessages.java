@@ -22,8 +22,10 @@ public final class McpMessages {
     private static final String FAILURE = "dev.hedgerow/failure";
 
     private final Transport transport;
+    private final String path;
 
-    McpMessages(Transport transport) {
+    McpMessages(Transport transport, String path) {
+        this.path = path;
         this.transport = transport;
     }
 
@@ -38,7 +40,7 @@ public final class McpMessages {
         JsonNode json = Json.MAPPER.readTree(message);
         HttpRequest.Builder request =
                 transport
-                        .withKey(transport.request("/mcp"), null)
+                        .withKey(transport.request(path), null)
                         .header("Content-Type", "application/json")
                         .POST(BodyPublishers.ofString(message));
         header(request, "Mcp-Method", json.path("method"));

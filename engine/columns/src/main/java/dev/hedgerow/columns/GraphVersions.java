@@ -369,7 +369,7 @@ public final class GraphVersions {
      */
     public MergedVersion merged(Graph graph, MergeRequest request, Deadline deadline) {
         GraphVersion base = get(graph, new ViewAddress.Head(request.into()), deadline);
-        CommitTimestamp from = graph.head(request.from());
+        CommitTimestamp from = graph.sourceCommit(request);
         // a known result can lack vectors that were computed since
         MergedVersion result =
                 vectors.filled(

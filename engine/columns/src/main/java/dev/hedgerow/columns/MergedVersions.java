@@ -39,14 +39,16 @@ final class MergedVersions {
             String from,
             String into,
             Map<String, Resolution> resolutions,
-            Optional<Resolution> otherwise) {
+            Optional<Resolution> otherwise,
+            Optional<MergeRequest.Part> part) {
         static Key of(GraphId graph, MergeRequest request) {
             return new Key(
                     graph,
                     request.from(),
                     request.into(),
                     request.resolutions(),
-                    request.otherwise());
+                    request.otherwise(),
+                    request.part());
         }
     }
 

@@ -35,6 +35,7 @@ public final class Endpoints {
                     StoredQueryEndpoints.class,
                     MergeEndpoints.class,
                     ReviewEndpoints.class,
+                    MemoryEndpoints.class,
                     ReleaseEndpoints.class,
                     OperationEndpoints.class,
                     AutomationEndpoints.class,

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut what reviewers have taken out of the branch; absent in lists
  * @param notAutomatic why the rule of {@code into} has not merged it
  * @param approvals absent if there are none and none are needed, and in lists
+ * @param standing whether {@code from} is the standing branch of an agent's memory. The review then
+ *     covers it up to {@code commit}, whatever its head is, and a reviewer who closes it reverts
+ *     its rows.
  */
 public record Review(
         String id,
@@ -45,7 +48,8 @@ public record Review(
         Optional<String> merged,
         Optional<List<LeftOut>> leftOut,
         Optional<String> notAutomatic,
-        Optional<Approvals> approvals) {
+        Optional<Approvals> approvals,
+        boolean standing) {
     /**
      * Who has approved what would be merged now, or what was merged.
      *
@@ -80,7 +84,7 @@ public record Review(
     /**
      * What the merge of a review would do now, with its decisions.
      *
-     * @param fromCommit the head of {@code from}; send it as {@code ifFrom}
+     * @param fromCommit the newest merged commit of {@code from}; send it as {@code ifFrom}
      * @param intoCommit the head of {@code into}; send it as {@code ifInto}
      * @param decisions a digest of the changes and the stored decisions; send it as {@code
      *     ifDecisions}
@@ -224,8 +228,8 @@ public record Review(
     /**
      * The result of a request to leave rows out.
      *
-     * @param commit the new head of the merged branch; absent if there are dependents that were not
-     *     allowed to go
+     * @param commit the {@code ifFrom} for the merge of the rest; absent if there are dependents
+     *     that were not allowed to go
      * @param rows with the dependents
      * @param changes the first 100 dependents, a line each
      */
@@ -233,8 +237,14 @@ public record Review(
     public record Trimmed(
             Optional<String> commit, long rows, long dependents, List<String> changes) {}
 
-    /** The reason for a review that ends without a merge. */
-    public record CloseReview(@Constraint(max = 2000) Optional<String> reason) {}
+    /**
+     * A request to end a review without a merge.
+     *
+     * @param ifFrom the request is refused if the review has another {@code commit}. It is needed
+     *     to reject the review of a standing branch that was updated.
+     */
+    public record CloseReview(
+            @Constraint(max = 2000) Optional<String> reason, Optional<String> ifFrom) {}
 
     /**
      * A request to merge the branch of a review.

@@ -209,6 +209,34 @@ public final class CypherResource {
         return whole(answer, views.apply(answer.commit()), isStreamed(call));
     }
 
+    /**
+     * Runs a statement that another resource has written, with the rights of the caller.
+     *
+     * @param message of the commit; empty for a statement that only reads
+     */
+    public QueryAnswer answer(
+            Principal principal,
+            Graph graph,
+            ViewAddress at,
+            QueryRequest query,
+            Optional<String> message,
+            Optional<String> key) {
+        var settings =
+                Settings.of(
+                        new CheckedTransaction.OfRequest(principal.own(key), true),
+                        message.isEmpty(),
+                        message);
+        try (var transaction =
+                new CheckedTransaction(
+                        engine,
+                        databases.access(principal),
+                        graph,
+                        engine.past(graph, at),
+                        settings)) {
+            return transaction.answer(query);
+        }
+    }
+
     private Graph open(Principal principal, String graph) {
         return authorizer.graph(principal, Privilege.READ, QUERY, graph);
     }

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  * 'caption' graph label           the property that names its nodes
  * 'lifetime' graph prefix         time to live in seconds or null, whether the merge deletes the branch or null
  * 'branch-lifetime' graph branch  the same for one branch
+ *
+ * 'standing' graph branch         the agent whose memory the branch is
  * </pre>
  */
 public final class GraphSettings implements GraphPart {
@@ -33,6 +35,7 @@ public final class GraphSettings implements GraphPart {
     private static final String CAPTION = "caption";
     private static final String DEFAULT = "lifetime";
     private static final String OWN = "branch-lifetime";
+    private static final String STANDING = "standing";
     private static final int TTL_MAX = 315_360_000;
 
     @Override
@@ -42,21 +45,21 @@ public final class GraphSettings implements GraphPart {
 
     @Override
     public List<KeyRange> keys(GraphId graph) {
-        return Stream.of(CAPTION, DEFAULT, OWN)
+        return Stream.of(CAPTION, DEFAULT, OWN, STANDING)
                 .map(kind -> KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())))
                 .toList();
     }
 
     @Override
     public List<Graphs.Attachment> attachments() {
-        return Stream.of(CAPTION, DEFAULT, OWN)
+        return Stream.of(CAPTION, DEFAULT, OWN, STANDING)
                 .map(kind ->
                         new Graphs.Attachment(
                                 kind,
                                 graph -> SERVICE.key(kind, graph.value()),
                                 row -> {
                                     var _ =
-                                            kind.equals(CAPTION)
+                                            kind.equals(CAPTION) || kind.equals(STANDING)
                                                     ? row.tuple().string(0)
                                                     : decode(row.tuple());
                                 }))
@@ -66,6 +69,17 @@ public final class GraphSettings implements GraphPart {
     @Override
     public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
         tx.delete(SERVICE.key(OWN, graph.value(), branch));
+        tx.delete(SERVICE.key(STANDING, graph.value(), branch));
+    }
+
+    /** The agent whose standing branch this is; empty for every other branch. */
+    public static Optional<String> standingFor(Reader reader, GraphId graph, String branch) {
+        return reader.get(SERVICE.key(STANDING, graph.value(), branch))
+                .map(row -> row.tuple().string(0));
+    }
+
+    public static void putStanding(Transaction tx, GraphId graph, String branch, String agent) {
+        tx.put(SERVICE.key(STANDING, graph.value(), branch), Tuple.of(agent));
     }
 
     /** The rows of one kind that a graph has, by the last part of their keys. */
@@ -110,11 +124,13 @@ public final class GraphSettings implements GraphPart {
     }
 
     /**
-     * What the branch itself has, and otherwise its longest prefix. Main and the branches of
-     * sources have none.
+     * What the branch itself has, and otherwise its longest prefix. Main, standing branches and the
+     * branches of sources have none.
      */
     static Optional<Lifetime> lifetime(Reader reader, GraphId graph, String branch) {
-        if (branch.equals(Branch.MAIN) || branch.startsWith(Authorizer.SOURCE_BRANCHES)) {
+        if (branch.equals(Branch.MAIN)
+                || branch.startsWith(Authorizer.SOURCE_BRANCHES)
+                || standingFor(reader, graph, branch).isPresent()) {
             return Optional.empty();
         }
         Optional<Lifetime> own =

@@ -48,6 +48,16 @@ public final class Permissions {
                                 .collect(Collectors.toCollection(TreeSet::new)));
     }
 
+    /** Whether a grant lets the caller write a branch of this name, which need not exist. */
+    public static boolean mayWrite(Principal principal, CatalogEntry graph, String branch) {
+        return Authorizer.allows(
+                principal,
+                grant ->
+                        grant.has(Privilege.WRITE)
+                                && grant.includes(graph.id(), graph.name())
+                                && grant.includesBranch(branch));
+    }
+
     /** How the names of the caller's new branches must begin. */
     public static String branchPrefix(Principal principal, Predicate<Grant> ofGraph) {
         return Stream.concat(principal.ceiling().stream(), principal.grants().stream())

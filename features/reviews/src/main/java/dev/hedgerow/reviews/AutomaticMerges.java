@@ -125,7 +125,9 @@ public final class AutomaticMerges {
     private Optional<String> merge(Principal author, Graph graph, StoredReview review, Rule rule) {
         var principal = author.named("rule of " + review.into());
         var amount = new AtomicReference<>(new Amount(0, 0));
-        MergeRequest plain = MergeRequest.of(review.from(), review.into(), principal.actor());
+        MergeRequest plain =
+                MergeRequest.of(review.from(), review.into(), principal.actor())
+                        .part(review.part());
         MergeRequest request =
                 plain.message(
                                 "%s\n\nMerged automatically by the rule that %s has set for %s: at most %d rows and %d deletions"

@@ -1,38 +1,31 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Review.LeaveOut;
 import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.api.Review.Trimmed;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.EventType;
 import dev.hedgerow.core.Events;
-import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowViews;
-import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.MergeRequest.RevertTo;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewIndex.Row;
 import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
@@ -41,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,12 +41,14 @@ import java.util.stream.Stream;
 /**
  * Takes rows out of a review, with a commit on its branch that returns them to the merge base. So
  * there is no second kind of merge, and the checks run on what is left.
+ *
+ * <p>The review of a standing branch does not cover that commit, so it also keeps the keys of these
+ * rows, and its merge skips them.
  */
 final class LeaveOuts {
     private static final int IDS_MAX = 1_000;
     private static final int PER_REVIEW_MAX = 200;
-    private static final int LINES_MAX = 100;
-    private static final int LINE_MAX = 400;
+    private static final int SKIPPED_MAX = 5_000;
 
     private final Core core;
     private final Events events;
@@ -89,7 +83,12 @@ final class LeaveOuts {
             long rows,
             long dependents,
             List<String> dependentLines,
-            List<String> lines) {}
+            List<String> lines) {
+        Trimmed result(Optional<CommitTimestamp> commit) {
+            return new Trimmed(
+                    commit.map(CommitTimestamp::toString), rows, dependents, dependentLines);
+        }
+    }
 
     /**
      * @throws HedgerowException FORBIDDEN; PRECONDITION_FAILED; WRONG_STATE; ROWS_INVALID if an old
@@ -121,19 +120,24 @@ final class LeaveOuts {
                 core.store()
                         .transact(tx ->
                                 ReviewNotes.leftOut(
-                                        tx, graph.id(), id, head, digest(principal, request)));
+                                        tx, graph.id(), id, digest(principal, request)));
         if (earlier.isPresent()) {
             return new Trimmed(
-                    Optional.of(earlier.get().commit()), earlier.get().rows(), 0, List.of());
+                    Optional.of(review.isStanding() ? request.ifFrom() : earlier.get().commit()),
+                    earlier.get().rows(),
+                    0,
+                    List.of());
         }
         var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
         ViewAddress base =
-                graph.mergeBase(review.from(), review.into())
-                        .orElseThrow(() ->
-                                wrongState(
-                                        review,
-                                        "has no single merge base: merge %s into it first"
-                                                .formatted(review.into())));
+                review.isStanding()
+                        ? new ViewAddress.Head(review.into())
+                        : graph.mergeBase(review.from(), review.into())
+                                .orElseThrow(() ->
+                                        wrongState(
+                                                review,
+                                                "has no single merge base: merge %s into it first"
+                                                        .formatted(review.into())));
         Optional<CommitTimestamp> into = seenTarget(principal, graph, review, request);
         Plan plan =
                 changes.with(
@@ -149,8 +153,7 @@ final class LeaveOuts {
                             return plan(graph, review, base, opened, request.ids());
                         });
         if (plan.dependents() > 0 && !request.withDependents().orElse(false)) {
-            return new Trimmed(
-                    Optional.empty(), plan.rows(), plan.dependents(), plan.dependentLines());
+            return plan.result(Optional.empty());
         }
         return commit(principal, graph, review, base, request, plan, into);
     }
@@ -205,44 +208,53 @@ final class LeaveOuts {
                 tx -> {
                     core.accessTokens().requireNotRevoked(tx, principal);
                     StoredReview now = requireChangeable(tx, principal, graph, id);
-                    into.ifPresent(seen -> ReviewStore.bind(tx, events, graph.id(), now, seen));
-                    ReviewNotes.putLeftOut(
-                            tx, graph.id(), id, head, left, digest(principal, request));
+                    now =
+                            review.isStanding()
+                                    ? skipping(
+                                            StandingBranches.requireSame(tx, graph, review),
+                                            plan.keys())
+                                    : now;
+                    ReviewStore.put(tx, events, graph.id(), into.map(now::boundTo).orElse(now));
+                    ReviewNotes.putLeftOut(tx, graph.id(), id, left, digest(principal, request));
+                    ReviewNotes.putUnread(tx, graph.id(), review, StandingBranches.LEFT_OUT);
                     ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
                     events.emit(tx, graph.id(), EventType.REVIEW_TRIMMED, subject);
                     new ReviewAudit(core).leftOut(tx, principal, graph, id, plan.rows(), head);
                 };
-        // under another name, so that the reviewer is no author and may still merge
-        var revert =
-                new RevertTo(
-                        review.from(),
-                        base,
-                        Optional.of(head),
-                        ("Left out of " + id + "\n\n" + reason).strip(),
-                        principal.actor() + " as reviewer",
-                        Optional.empty(),
-                        Optional.of(plan.keys()),
-                        inCommit);
-        return new Trimmed(
-                Optional.of(revert(principal, graph, review, revert).orThrow().commit().toString()),
-                plan.rows(),
-                plan.dependents(),
-                plan.dependentLines());
+        var reverts =
+                new RowReverts(
+                        core,
+                        principal,
+                        graph,
+                        review,
+                        ("Left out of " + id + "\n\n" + reason).strip());
+        if (!review.isStanding()) {
+            return plan.result(
+                    Optional.of(
+                            reverts.commit(base, head, plan.keys(), inCommit).orThrow().commit()));
+        }
+        reverts.atHead(
+                (target, branch) -> {
+                    // Later facts stay, but not their relationships to a node that is left out.
+                    var keys = new LinkedHashSet<>(plan.keys());
+                    addDependents(keys, target, branch);
+                    return keys;
+                },
+                inCommit);
+        return plan.result(Optional.of(head));
     }
 
-    private WriteOutcome revert(
-            Principal principal, Graph graph, StoredReview review, RevertTo revert) {
-        return RequestOperation.runIfLarge(
-                core.operations(),
-                principal.origin(),
-                "revert",
-                graph,
-                review.from(),
-                run ->
-                        core.engine()
-                                .charged(
-                                        principal.account(),
-                                        () -> graph.revertTo(revert, run.and(_ -> {}))));
+    private static StoredReview skipping(StoredReview review, Set<EntityKey> keys) {
+        var without = new LinkedHashSet<>(review.part().orElseThrow().without());
+        without.addAll(keys);
+        // Each row brings the key of its retired id.
+        if (without.size() > 2 * SKIPPED_MAX) {
+            throw wrongState(
+                    review,
+                    "would lose more than %,d rows: reject the review, or return it"
+                            .formatted(SKIPPED_MAX));
+        }
+        return review.covering(new MergeRequest.Part(review.commit(), without));
     }
 
     private static String digest(Principal principal, LeaveOut request) {
@@ -313,34 +325,33 @@ final class LeaveOuts {
                             .collect(Collectors.toCollection(LinkedHashSet::new));
             int selected = keys.size();
             addDependents(keys, base, source);
+            review.part().ifPresent(part -> keys.removeAll(part.without()));
             requireSameMeaning(review, keys, base, source);
-            var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
-            List<ChangedRow> first =
-                    Stream.concat(
-                                    keys.stream().limit(Math.min(selected, LINES_MAX)),
-                                    keys.stream().skip(selected).limit(LINES_MAX))
-                            .flatMap(key -> ReviewIndex.between(key, base, source).stream())
-                            .map(ChangedRow::of)
-                            .toList();
-            first.forEach(captions::add);
-            var _ = captions.complete(List.of(source, base));
             List<String> lines =
-                    first.stream()
-                            .map(row ->
-                                    Excerpts.cut(RowViews.change(row, captions).line(), LINE_MAX))
-                            .toList();
+                    RowReverts.lines(
+                            core,
+                            graph,
+                            Stream.concat(
+                                    keys.stream().limit(Math.min(selected, RowReverts.LINES_MAX)),
+                                    keys.stream().skip(selected).limit(RowReverts.LINES_MAX)),
+                            base,
+                            source);
             int count = keys.size();
             if (source.schema().isOpen()) {
 
-                addRetiredIds(keys);
+                RowReverts.addRetiredIds(keys);
             }
             return new Plan(
                     keys,
                     count,
                     count - selected,
                     lines.subList(
-                            lines.size() - Math.min(count - selected, LINES_MAX), lines.size()),
-                    lines.stream().limit(LINES_MAX).toList());
+                            Math.max(
+                                    0,
+                                    lines.size()
+                                            - Math.min(count - selected, RowReverts.LINES_MAX)),
+                            lines.size()),
+                    lines.stream().limit(RowReverts.LINES_MAX).toList());
         }
     }
 
@@ -368,20 +379,6 @@ final class LeaveOuts {
                         review,
                         "changes the existing rows of %s by its schema: return the review to its author"
                                 .formatted(key.type()));
-            }
-        }
-    }
-
-    /** The change of a row's identity has retired its id. */
-    private static void addRetiredIds(Set<EntityKey> keys) {
-        for (EntityKey key : List.copyOf(keys)) {
-            List<Object> own =
-                    switch (key) {
-                        case EntityKey.NodeKey node -> node.key();
-                        case EntityKey.EdgeKey edge -> edge.key();
-                    };
-            if (own.getLast() instanceof UUID id) {
-                keys.add(EntityKey.NodeKey.of(OpenRow.RETIRED, id));
             }
         }
     }

@@ -419,15 +419,16 @@ final class MergeResource {
         var decisions = reviews.decisions(open, review);
         var merge =
                 new MergeRequest(
-                        Source.BRANCH,
-                        review.from(),
-                        review.into(),
-                        review.merge(decisions).resolutions(),
-                        Optional.empty(),
-                        MergeRequest.Heads.into(heads.into()),
-                        message(review, requested),
-                        principal.actor(),
-                        key);
+                                Source.BRANCH,
+                                review.from(),
+                                review.into(),
+                                review.merge(decisions).resolutions(),
+                                Optional.empty(),
+                                MergeRequest.Heads.into(heads.into()),
+                                message(review, requested),
+                                principal.actor(),
+                                key)
+                        .part(review.part());
         Optional<MergeOutcome> earlier = replayed(principal, open, review, merge);
         if (earlier.isPresent()) {
             return ConflictViews.written(open, merge.into(), earlier.get());
@@ -529,7 +530,12 @@ final class MergeResource {
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
             MergeRequest audited =
                     audit.merging(principal, graph, request.ifHeads(heads), review, effect);
-            MergeOutcome outcome = merge(principal, graph, audited, progress);
+            MergeOutcome outcome =
+                    merge(
+                            principal,
+                            graph,
+                            StandingBranches.guarded(graph, review, audited),
+                            progress);
             endReview(principal, graph, review, outcome);
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
                 endBranch(graph, request, effect.from(), outcome);

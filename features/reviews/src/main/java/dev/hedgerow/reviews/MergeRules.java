@@ -109,6 +109,13 @@ final class MergeRules {
         }
     }
 
+    /** Passes if the review asks for the commit that the caller has seen. */
+    static void requireCommit(StoredReview review, CommitTimestamp seen) {
+        if (!review.commit().equals(seen)) {
+            throw unseenCommits(review, review.commit());
+        }
+    }
+
     /** The failure of a merge whose source branch is not at the commit that the caller has seen. */
     public static HedgerowException unseenCommits(StoredReview review, CommitTimestamp head) {
         return unseen(review, "has new commits up to " + head, "'ifFrom'");

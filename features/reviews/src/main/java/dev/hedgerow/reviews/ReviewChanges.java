@@ -83,6 +83,7 @@ final class ReviewChanges {
             CommitTimestamp from,
             CommitTimestamp into,
             Map<String, Resolution> decisions,
+            Optional<MergeRequest.Part> part,
             Map<String, String> captions) {}
 
     /** An index with the views from which its rows are read. */
@@ -123,7 +124,11 @@ final class ReviewChanges {
         try (GraphView source =
                         graph.view(
                                 merge.source() == MergeRequest.Source.BRANCH
-                                        ? new ViewAddress.Head(merge.from())
+                                        ? new ViewAddress.AtTimestamp(
+                                                merge.from(),
+                                                merge.part()
+                                                        .map(MergeRequest.Part::upTo)
+                                                        .orElse(CommitTimestamp.MAX))
                                         : new ViewAddress.AtTimestamp(
                                                 merge.into(), Parameters.commit(merge.from())));
                 GraphView target =
@@ -139,6 +144,7 @@ final class ReviewChanges {
                             source.commit(),
                             target.commit(),
                             merge.resolutions(),
+                            merge.part(),
                             captions);
             long rows = reviews.effects().knownRows(graph, review, version.from(), version.into());
             Supplier<ReviewIndex> build =

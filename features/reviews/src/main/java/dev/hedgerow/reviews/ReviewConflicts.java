@@ -15,7 +15,6 @@ import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -68,7 +67,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
                         Difference.Selection.first(0),
                         request.page().limit(),
                         request.page().after());
-        var merge = MergeRequest.of(review.from(), review.into(), principal.actor());
+        var merge = review.merge(Map.of());
         return ReviewViews.conflicts(
                 open.entry().name(),
                 core.engine().charged(principal.account(), () -> open.previewMerge(merge, listing)),

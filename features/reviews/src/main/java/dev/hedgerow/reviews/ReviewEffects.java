@@ -44,7 +44,7 @@ final class ReviewEffects {
 
     private static final int KEPT_MAX = 1_000;
 
-    private static final MergePreview.Page NONE =
+    static final MergePreview.Page NONE =
             new MergePreview.Page(Difference.Selection.first(0), 0, Optional.empty()).visible();
 
     /** Only the changes of saved queries are listed. */
@@ -76,7 +76,8 @@ final class ReviewEffects {
     private record Kept(MergeRequest merge, long epoch, Effect effect, boolean isSlow) {
         boolean hasResolutionsOf(MergeRequest other) {
             return merge.resolutions().equals(other.resolutions())
-                    && merge.otherwise().equals(other.otherwise());
+                    && merge.otherwise().equals(other.otherwise())
+                    && merge.part().equals(other.part());
         }
     }
 
@@ -127,7 +128,7 @@ final class ReviewEffects {
             var key = new Key(graph.id(), review);
             long epoch = target.lineage().epoch();
             var heads =
-                    new Checked(graph.head(merge.from()), target.commit(), Checks.Result.PASSED);
+                    new Checked(graph.sourceCommit(merge), target.commit(), Checks.Result.PASSED);
             Optional<Effect> known =
                     Optional.ofNullable(kept.getIfPresent(key))
                             .filter(each -> each.hasResolutionsOf(merge) && each.epoch() == epoch)
@@ -175,7 +176,9 @@ final class ReviewEffects {
                         graph.findBranch(branch).isPresent() && graph.head(branch).equals(commit);
         return last != null
                 && last.isSlow()
-                && !(isAt.test(review.from(), last.effect().from())
+                && !((review.isStanding()
+                                ? review.part().equals(last.merge().part())
+                                : isAt.test(review.from(), last.effect().from()))
                         && isAt.test(review.into(), last.effect().into()));
     }
 

@@ -1,10 +1,12 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Memory.Notice;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -23,17 +25,20 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
 
 /**
  * The rows of what is left out of reviews, and of automatic merges, in subspace 20:
  *
  * <pre>
- * 'left-out' graph review head  actor, time, reason, rows, lines, digest of the request, commit
+ * 'left-out' graph review time  actor, time, reason, rows, lines, digest of the request, commit
  * 'not-automatic' graph review  why the rule has not merged it
  * 'held' graph branch           who has returned, trimmed or rejected a review of the branch
  * 'merge-rule' graph branch     rows, deletions, both per hour, labels or null, who has set it
  * 'merge-usage' graph branch    (minute, rows, deletions)… of the last hour
  * 'merge-turn' graph branch     holder and end of the lease of {@link MergeTurns}
+ * 'unread' graph branch time    review and kind of a decision that the agent has not been told
+ * 'standing-merge' graph branch its last merged commit, the merge, whether rows were left out of it
  * </pre>
  */
 final class ReviewNotes {
@@ -45,8 +50,19 @@ final class ReviewNotes {
     private static final String RULE = "merge-rule";
     private static final String USAGE = "merge-usage";
     private static final String TURN = "merge-turn";
+    private static final String UNREAD = "unread";
+    private static final String STANDING_MERGE = "standing-merge";
     private static final List<String> KINDS =
-            List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS, TURN);
+            List.of(
+                    LEFT_OUT,
+                    NOT_AUTOMATIC,
+                    HELD,
+                    RULE,
+                    USAGE,
+                    APPROVALS,
+                    TURN,
+                    UNREAD,
+                    STANDING_MERGE);
     private static final int REASON = 2;
     private static final int LINES = 4;
     private static final String ERASED = "[erased]";
@@ -76,6 +92,7 @@ final class ReviewNotes {
 
                                                 case RULE -> rule(row.tuple());
                                                 case USAGE -> usage(row.tuple());
+                                                case STANDING_MERGE -> standingMerge(row.tuple());
                                                 default -> row.tuple().string(0);
                                             };
                                 }))
@@ -99,26 +116,99 @@ final class ReviewNotes {
     }
 
     static void branchDeleted(Transaction tx, GraphId graph, String branch) {
-        List.of(HELD, RULE, USAGE, TURN)
+        List.of(HELD, RULE, USAGE, TURN, STANDING_MERGE)
                 .forEach(kind -> tx.delete(SERVICE.key(kind, graph.value(), branch)));
+        tx.stream(unread(graph, branch)).forEach(row -> tx.delete(row.key()));
+    }
+
+    static KeyRange unread(GraphId graph, String branch) {
+        return KeyRange.below(SERVICE, Tuple.of(UNREAD, graph.value(), branch));
+    }
+
+    /**
+     * Records a decision for the agent of a standing branch. It refers to the texts of the review,
+     * so that an erasure reaches them.
+     */
+    static void putUnread(Transaction tx, GraphId graph, StoredReview review, String kind) {
+        if (review.isStanding()) {
+            tx.put(
+                    SERVICE.key(UNREAD, graph.value(), review.from(), tx.stamp()),
+                    Tuple.of(review.id(), kind));
+        }
+    }
+
+    /** Reads a row of {@link #unread}. */
+    static Notice notice(Reader reader, GraphId graph, Reader.Entry unread) {
+        String review = unread.tuple().string(0);
+        String kind = unread.tuple().string(1);
+        if (kind.equals(StandingBranches.RETURNED)) {
+            StoredReview.Return back =
+                    ReviewStore.find(reader, graph, review)
+                            .flatMap(StoredReview::returned)
+                            .orElseThrow();
+            return new Notice(kind, review, back.actor(), back.message(), 0, List.of());
+        }
+        LeftOut left =
+                leftOut(
+                        reader.get(
+                                        SERVICE.key(
+                                                LEFT_OUT,
+                                                graph.value(),
+                                                review,
+                                                unread.key().tuple().stamp(3)))
+                                .orElseThrow());
+        return new Notice(kind, review, left.actor(), left.reason(), left.rows(), left.changes());
+    }
+
+    /**
+     * The last merge of a review of a standing branch.
+     *
+     * @param source the commit of the branch
+     * @param isTrimmed whether rows were left out, and the branch has not merged {@code merge}
+     *     since
+     */
+    record StandingMerge(CommitTimestamp source, CommitTimestamp merge, boolean isTrimmed) {}
+
+    static Optional<StandingMerge> standingMerge(Reader reader, GraphId graph, String branch) {
+        return reader.get(SERVICE.key(STANDING_MERGE, graph.value(), branch))
+                .map(row -> standingMerge(row.tuple()));
+    }
+
+    private static StandingMerge standingMerge(Tuple row) {
+        return new StandingMerge(row.stamp(0), row.stamp(1), row.bool(2));
+    }
+
+    /** Records that this transaction merges a part of a standing branch. */
+    static void putStandingMerge(
+            Transaction tx, GraphId graph, String branch, MergeRequest.Part part) {
+        tx.putVersionstamped(
+                SERVICE,
+                Tuple.of(STANDING_MERGE, graph.value(), branch),
+                Tuple.of(part.upTo(), Tuple.COMMIT_STAMP, !part.without().isEmpty()));
+    }
+
+    /** Records that a standing branch contains this merge. */
+    static void putFollowed(Transaction tx, GraphId graph, String branch, StandingMerge merge) {
+        if (standingMerge(tx, graph, branch).equals(Optional.of(merge))) {
+            put(
+                    tx,
+                    STANDING_MERGE,
+                    graph,
+                    branch,
+                    Optional.of(Tuple.of(merge.source(), merge.merge(), false)));
+        }
     }
 
     /**
      * Records rows that this transaction takes out of a branch.
      *
-     * @param head of the branch before
      * @param request tells a repeated request from another one
      */
     static void putLeftOut(
-            Transaction tx,
-            GraphId graph,
-            String review,
-            CommitTimestamp head,
-            LeftOut left,
-            String request) {
+            Transaction tx, GraphId graph, String review, LeftOut left, String request) {
         tx.putVersionstamped(
                 SERVICE,
-                Tuple.of(LEFT_OUT, graph.value(), review, head),
+                Tuple.of(LEFT_OUT, graph.value(), review, tx.stamp()),
                 Tuple.of(
                         left.actor(),
                         left.at().toEpochMilli(),
@@ -129,10 +219,16 @@ final class ReviewNotes {
                         Tuple.COMMIT_STAMP));
     }
 
-    static Optional<LeftOut> leftOut(
-            Reader reader, GraphId graph, String review, CommitTimestamp head, String request) {
-        return reader.get(SERVICE.key(LEFT_OUT, graph.value(), review, head))
+    /** What an earlier request with this digest has left out. */
+    static Optional<LeftOut> leftOut(Reader reader, GraphId graph, String review, String request) {
+        return StreamSupport.stream(
+                        reader.stream(
+                                        KeyRange.below(
+                                                SERVICE, Tuple.of(LEFT_OUT, graph.value(), review)))
+                                .spliterator(),
+                        false)
                 .filter(row -> row.tuple().string(5).equals(request))
+                .findFirst()
                 .map(ReviewNotes::leftOut);
     }
 

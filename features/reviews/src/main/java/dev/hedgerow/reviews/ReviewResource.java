@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 public final class ReviewResource {
     private static final String ASK_MERGE = "ask for a merge";
     private static final String RETURN_REVIEW = "return a review";
-    private static final String CLOSE_REVIEW = "close a review";
+    static final String CLOSE_REVIEW = "close a review";
     static final String READ = "read a review";
 
     static final int MESSAGE_MAX = 2_000;
@@ -79,7 +79,7 @@ public final class ReviewResource {
      */
     public record OpenRequest(String from, String into, Optional<String> title, String message) {}
 
-    List<Route> routes(AutomaticMerges automatic) {
+    List<Route> routes(AutomaticMerges automatic, Rejections rejections) {
         return List.of(
                 Route.of(ReviewEndpoints.LIST_REVIEWS, this::list),
                 Route.of(
@@ -97,7 +97,9 @@ public final class ReviewResource {
                 Route.of(ReviewEndpoints.APPROVE_REVIEW, this::approve)
                         .needs(Privilege.APPROVE, ReviewAudit.APPROVE)
                         .auditedByItself(),
-                Route.of(ReviewEndpoints.CLOSE_REVIEW, this::close)
+                Route.of(
+                                ReviewEndpoints.CLOSE_REVIEW,
+                                (call, request) -> close(call, request, rejections))
                         .needs(Privilege.READ, CLOSE_REVIEW)
                         .auditedByItself());
     }
@@ -129,8 +131,7 @@ public final class ReviewResource {
     }
 
     /** Opens a review, and returns its id. */
-    private String ask(
-            Principal principal, String graph, OpenRequest request, Optional<String> key) {
+    String ask(Principal principal, String graph, OpenRequest request, Optional<String> key) {
         Graph open = authorizer.graph(principal, Privilege.WRITE, ASK_MERGE, graph);
         String act = "review %s %s".formatted(open.id(), request);
         // An automatic merge can have deleted the branch since.
@@ -163,6 +164,7 @@ public final class ReviewResource {
                         false,
                         State.OPEN,
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty());
         return once.of(open.id())
                 .execute(
@@ -171,7 +173,13 @@ public final class ReviewResource {
                         act,
                         tx -> {
                             String id = ReviewStore.ask(tx, events, open, asked);
-                            audit.write(tx, principal, "open a review", open, id, asked.commit());
+                            audit.write(
+                                    tx,
+                                    principal,
+                                    "open a review",
+                                    open,
+                                    id,
+                                    ReviewStore.find(tx, open.id(), id).orElseThrow().commit());
                             return id;
                         })
                 .text();
@@ -328,28 +336,41 @@ public final class ReviewResource {
                 request.review(),
                 RETURN_REVIEW,
                 message,
-                (_, changed) ->
-                        changed.review()
-                                .in(
-                                        State.RETURNED,
-                                        Optional.of(
-                                                new Return(
-                                                        call.principal().actor(), now(), message)),
-                                        Optional.empty()));
+                (tx, changed) -> {
+                    ReviewNotes.putUnread(
+                            tx, changed.graph(), changed.review(), StandingBranches.RETURNED);
+                    return changed.review()
+                            .in(
+                                    State.RETURNED,
+                                    Optional.of(
+                                            new Return(call.principal().actor(), now(), message)),
+                                    Optional.empty());
+                });
     }
 
     /** Closes a review without a merge. Its author can do that too. */
-    private Review close(Call call, CloseReviewRequest request) {
+    private Review close(Call call, CloseReviewRequest request, Rejections rejections) {
         String reason = request.body().flatMap(CloseReview::reason).orElse("");
         limit("reason", reason, MESSAGE_MAX);
+        Optional<CommitTimestamp> seen =
+                request.body().flatMap(CloseReview::ifFrom).map(Parameters::commit);
         var end = new End(call.principal().actor(), now(), Optional.empty(), reason.strip());
+        Graph graph =
+                authorizer.graph(call.principal(), Privilege.READ, CLOSE_REVIEW, request.graph());
+        if (rejections.rejects(call, graph, find(graph, request.review()), seen, end)) {
+            return view(graph, find(graph, request.review()), Optional.empty(), true);
+        }
         return change(
                 call,
                 request.graph(),
                 request.review(),
                 CLOSE_REVIEW,
-                reason,
-                (_, changed) -> changed.review().ended(State.CLOSED, end));
+                reason + seen.map(commit -> " " + commit).orElse(""),
+                (_, changed) -> {
+                    MergeRules.requireCommit(
+                            changed.review(), seen.orElse(changed.review().commit()));
+                    return changed.review().ended(State.CLOSED, end);
+                });
     }
 
     record Changed(GraphId graph, StoredReview review) {}

@@ -3,8 +3,12 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.EventType;
 import dev.hedgerow.core.Events;
+import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -24,9 +28,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,6 +47,7 @@ final class ReviewStore {
 
     private static final int SCANNED = 500;
     private static final int DIGEST_BYTES = 12;
+    private static final int PART = 17;
 
     /** The positions of the free texts in the row of a review. */
     static final List<Integer> TEXTS = List.of(2, 10, 13, 14);
@@ -155,7 +163,8 @@ final class ReviewStore {
                         back.map(Return::message).orElse(null),
                         end.map(End::reason).orElse(null),
                         review.revised(),
-                        review.intoCommit()));
+                        review.intoCommit(),
+                        review.part().map(ReviewStore::encode).orElse(null)));
         Key open = open(graph, review.from(), review.into());
         if (review.state().isOpen()) {
             tx.put(open, Tuple.of(review.id()));
@@ -169,14 +178,22 @@ final class ReviewStore {
      *
      * @throws HedgerowException BRANCH_NOT_FOUND
      */
-    public static String ask(Transaction tx, Events events, Graph graph, StoredReview asked) {
-        for (String branch : List.of(asked.from(), asked.into())) {
+    public static String ask(Transaction tx, Events events, Graph graph, StoredReview request) {
+        for (String branch : List.of(request.from(), request.into())) {
             // the read conflicts with a deletion, which closes the reviews of the branch
             if (graph.findBranch(tx, branch).isEmpty()) {
                 throw HedgerowException.of(
                         Failure.BRANCH_NOT_FOUND, "The graph has no branch '%s'".formatted(branch));
             }
         }
+        // The head is read here, because an older one could have rows that a reviewer has just
+        // reverted.
+        StoredReview asked =
+                request.into().equals(Branch.MAIN)
+                                && GraphSettings.standingFor(tx, graph.id(), request.from())
+                                        .isPresent()
+                        ? request.covering(MergeRequest.Part.upTo(graph.head(tx, request.from())))
+                        : request;
         StoredReview review =
                 open(tx, graph.id(), asked.from(), asked.into())
                         .map(known ->
@@ -194,37 +211,11 @@ final class ReviewStore {
                                         known.revised() || !known.commit().equals(asked.commit()),
                                         State.OPEN,
                                         known.returned(),
-                                        Optional.empty()))
+                                        Optional.empty(),
+                                        asked.part()))
                         .orElse(asked);
         put(tx, events, graph.id(), review);
         return review.id();
-    }
-
-    /** Binds the merges that name no digest to the effect on another commit of the target. */
-    static void bind(
-            Transaction tx,
-            Events events,
-            GraphId graph,
-            StoredReview review,
-            CommitTimestamp into) {
-        put(
-                tx,
-                events,
-                graph,
-                new StoredReview(
-                        review.id(),
-                        review.from(),
-                        review.into(),
-                        review.title(),
-                        review.message(),
-                        review.author(),
-                        review.created(),
-                        review.commit(),
-                        into,
-                        review.revised(),
-                        review.state(),
-                        review.returned(),
-                        review.end()));
     }
 
     /** Records the merge of a review. Returns false if it had ended. */
@@ -401,6 +392,45 @@ final class ReviewStore {
                 row.bool(15),
                 State.valueOf(row.string(6)),
                 back,
-                end);
+                end,
+                row.size() <= PART || row.isNull(PART)
+                        ? Optional.empty()
+                        : Optional.of(
+                                new MergeRequest.Part(row.stamp(5), without(row.tuple(PART)))));
+    }
+
+    /** The rows that are left out: {@code (type, key)} of a node, and with both ends of an edge. */
+    private static Tuple encode(MergeRequest.Part part) {
+        return Tuple.ofAll(
+                part.without().stream()
+                        .map(key ->
+                                switch (key) {
+                                    case EntityKey.NodeKey node ->
+                                            Tuple.of(node.type(), Tuple.ofAll(node.key()));
+                                    case EntityKey.EdgeKey edge ->
+                                            Tuple.of(
+                                                    edge.type(),
+                                                    Tuple.ofAll(edge.key()),
+                                                    Tuple.ofAll(edge.from()),
+                                                    Tuple.ofAll(edge.to()));
+                                })
+                        .toList());
+    }
+
+    private static Set<EntityKey> without(Tuple rows) {
+        var keys = new LinkedHashSet<EntityKey>();
+        for (int i = 0; i < rows.size(); i++) {
+            Tuple row = rows.tuple(i);
+            keys.add(
+                    row.size() == 2
+                            ? new EntityKey.NodeKey(row.string(0), values(row, 1))
+                            : new EntityKey.EdgeKey(
+                                    row.string(0), values(row, 2), values(row, 3), values(row, 1)));
+        }
+        return keys;
+    }
+
+    private static List<Object> values(Tuple row, int place) {
+        return row.tuple(place).elements().stream().<Object>map(Objects::requireNonNull).toList();
     }
 }

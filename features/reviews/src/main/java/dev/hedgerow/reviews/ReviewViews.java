@@ -61,7 +61,8 @@ final class ReviewViews {
                         : Optional.empty(),
                 isWhole && review.state() == StoredReview.State.MERGED
                         ? ReviewNotes.merged(now, graph.id(), review.id())
-                        : approvals);
+                        : approvals,
+                review.isStanding());
     }
 
     /**

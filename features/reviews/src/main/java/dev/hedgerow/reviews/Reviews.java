@@ -9,6 +9,7 @@ import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.reviews.imports.ImportResource;
+import dev.hedgerow.reviews.memory.MemoryResource;
 import dev.hedgerow.reviews.releases.LockResource;
 import dev.hedgerow.reviews.releases.ReleaseResource;
 import dev.hedgerow.reviews.stored.StoredQueryResource;
@@ -16,7 +17,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Merges, reviews, stored queries and checks, releases, and imports that end in a review. */
+/**
+ * Merges, reviews, stored queries and checks, releases, imports that end in a review, and the
+ * memories of agents.
+ */
 public final class Reviews implements Feature {
     private final Checks checks;
     private final ReviewResource reviews;
@@ -44,7 +48,12 @@ public final class Reviews implements Feature {
                 Feature.join(
                         Stream.of(
                                 merges.routes(),
-                                reviews.routes(automatic),
+                                reviews.routes(automatic, new Rejections(core, events)),
+                                new MemoryResource(
+                                                core,
+                                                new StandingBranches(
+                                                        core, events, reviews, automatic))
+                                        .routes(),
                                 changes.routes(),
                                 new LeaveOuts(core, events, reviews, changes).routes(),
                                 new ReviewConflicts(core, reviews).routes(),

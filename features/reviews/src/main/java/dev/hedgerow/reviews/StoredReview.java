@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param commit the newest commit of {@code from} when the author asked
  * @param intoCommit the newest commit of {@code into} at the first opening, or the last leave-out
  * @param revised whether the author has asked again with another commit
+ * @param part for a standing branch: {@code commit}, and the rows that were left out since
  */
 record StoredReview(
         String id,
@@ -31,7 +32,8 @@ record StoredReview(
         boolean revised,
         State state,
         Optional<Return> returned,
-        Optional<End> end) {
+        Optional<End> end,
+        Optional<MergeRequest.Part> part) {
     static final int TITLE_MAX = 200;
 
     /** The state of a review. */
@@ -90,7 +92,38 @@ record StoredReview(
                 revised,
                 next,
                 back,
-                ended);
+                ended,
+                next.isOpen() ? part : part.map(_ -> MergeRequest.Part.upTo(commit)));
+    }
+
+    boolean isStanding() {
+        return part.isPresent();
+    }
+
+    /** Binds the merges that name no digest to the effect on another commit of the target. */
+    StoredReview boundTo(CommitTimestamp target) {
+        return new StoredReview(
+                id, from, into, title, message, author, created, commit, target, revised, state,
+                returned, end, part);
+    }
+
+    /** The review of a standing branch up to this commit, without these rows. */
+    StoredReview covering(MergeRequest.Part covered) {
+        return new StoredReview(
+                id,
+                from,
+                into,
+                title,
+                message,
+                author,
+                created,
+                covered.upTo(),
+                intoCommit,
+                revised,
+                state,
+                returned,
+                end,
+                Optional.of(covered));
     }
 
     /** The review after its merge or closure. */
@@ -100,7 +133,9 @@ record StoredReview(
 
     /** Returns the merge that this review asks for, with its decisions. */
     MergeRequest merge(Map<String, Decision> decisions) {
-        return MergeRequest.of(from, into, author).resolving(ReviewStore.resolutions(decisions));
+        return MergeRequest.of(from, into, author)
+                .resolving(ReviewStore.resolutions(decisions))
+                .part(part);
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.branch.DroppedBranches;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
 import dev.hedgerow.graph.branch.Tags;
+import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.merge.Differences;
@@ -27,7 +28,9 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -365,6 +368,20 @@ public final class Graph {
         return merger.base(from, into);
     }
 
+    /** The newest commit that a merge of a branch would bring now. */
+    public CommitTimestamp sourceCommit(MergeRequest request) {
+        return request.part().map(MergeRequest.Part::upTo).orElseGet(() -> head(request.from()));
+    }
+
+    /**
+     * The rows that the merged branch has changed since the merge base, also those in conflict.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException LIMIT_EXCEEDED beyond 100,000 rows
+     */
+    public Set<EntityKey> changedBySource(MergeRequest request) {
+        return merger.changedBySource(request);
+    }
+
     public MergeOutcome merge(MergeRequest request) {
         return merge(request, _ -> {});
     }
@@ -459,6 +476,15 @@ public final class Graph {
     public List<Commit.NodeChange> history(
             String branch, EntityKey.NodeKey node, Optional<CommitTimestamp> before, int limit) {
         return nodeHistory.of(branch, node, before, limit);
+    }
+
+    /**
+     * Finds the commits that gave nodes their present values, through merges into the branches
+     * where they were written. The result lacks the nodes that the view does not have.
+     */
+    public Map<EntityKey.NodeKey, Commit> origins(
+            ViewAddress address, List<EntityKey.NodeKey> nodes) {
+        return ValueOrigins.ofNodes(graphContext, address, nodes);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Transaction;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param ifHeads the merge is refused unless the branches have these heads
  * @param message at most 4,096 characters; empty for a default message with the branch
  * @param inCommit joins the transaction of the commit; it can throw to abort the merge
+ * @param part of the branch, if not all of it is merged
  */
 public record MergeRequest(
         Source source,
@@ -31,7 +33,8 @@ public record MergeRequest(
         String message,
         String actor,
         Optional<IdempotencyKey> idempotencyKey,
-        Consumer<Transaction> inCommit) {
+        Consumer<Transaction> inCommit,
+        Optional<Part> part) {
     public MergeRequest(
             Source source,
             String from,
@@ -52,7 +55,8 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                _ -> {});
+                _ -> {},
+                Optional.empty());
     }
 
     public MergeRequest {
@@ -89,6 +93,22 @@ public record MergeRequest(
         }
     }
 
+    /**
+     * A branch up to one of its commits. Later commits stay unmerged.
+     *
+     * @param without rows that the target keeps as they are. Their changes still count as merged,
+     *     so the branch has to revert them with a later commit.
+     */
+    public record Part(CommitTimestamp upTo, Set<EntityKey> without) {
+        public Part {
+            without = Collections.unmodifiableSet(new LinkedHashSet<>(without));
+        }
+
+        public static Part upTo(CommitTimestamp commit) {
+            return new Part(commit, Set.of());
+        }
+    }
+
     /** A merge without resolutions. */
     public static MergeRequest of(String from, String into, String actor) {
         return new MergeRequest(
@@ -114,7 +134,23 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit);
+                inCommit,
+                part);
+    }
+
+    public MergeRequest part(Optional<Part> merged) {
+        return new MergeRequest(
+                source,
+                from,
+                into,
+                resolutions,
+                otherwise,
+                ifHeads,
+                message,
+                actor,
+                idempotencyKey,
+                inCommit,
+                merged);
     }
 
     public MergeRequest resolving(Map<String, Resolution> settled) {
@@ -128,7 +164,8 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit);
+                inCommit,
+                part);
     }
 
     public MergeRequest otherwise(Resolution resolution) {
@@ -142,7 +179,8 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit);
+                inCommit,
+                part);
     }
 
     public MergeRequest ifHeads(Heads heads) {
@@ -156,7 +194,8 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                inCommit);
+                inCommit,
+                part);
     }
 
     public MergeRequest inCommit(Consumer<Transaction> work) {
@@ -170,7 +209,8 @@ public record MergeRequest(
                 message,
                 actor,
                 idempotencyKey,
-                work);
+                work,
+                part);
     }
 
     /** Adds the condition that this commit is the head of {@code into}. */
@@ -189,7 +229,8 @@ public record MergeRequest(
                 text,
                 actor,
                 idempotencyKey,
-                inCommit);
+                inCommit,
+                part);
     }
 
     /** Receives the progress of a large merge, and can throw to abort it before the commit. */

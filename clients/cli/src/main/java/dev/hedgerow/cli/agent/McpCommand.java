@@ -1,6 +1,10 @@
 package dev.hedgerow.cli.agent;
 
 import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.Memory;
+import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.client.ClientException;
@@ -19,8 +23,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Command
 public final class McpCommand {
+    private static final String MEMORY = "memory";
     private static final int RUNNING_MAX = 16;
     private static final int PARSE_ERROR = -32700;
     private static final int INTERNAL_ERROR = -32603;
@@ -62,10 +68,18 @@ public final class McpCommand {
                 "  hedgerow token create agent --right write --branches agent/",
                 "  HEDGEROW_TOKEN=hg_… hedgerow mcp",
                 "",
-                "Without a server, in a directory that several agents can share:",
-                "  hedgerow mcp --open ~/memory --as robin --branches agent/",
+                "A memory in a directory that several agents can share, without a server:",
+                "  hedgerow mcp --memory --open ~/memory --as robin",
             })
     int serve(
+            @Option(
+                            names = "--memory",
+                            arity = "0..1",
+                            fallbackValue = MEMORY,
+                            paramLabel = "GRAPH",
+                            description =
+                                    "Serve only the tools of a memory, in the graph 'memory' or this one")
+                    Optional<String> memory,
             @Option(
                             names = "--as",
                             paramLabel = "NAME",
@@ -97,7 +111,8 @@ public final class McpCommand {
             throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
         }
         if (session.isSignedIn() && settings.isEmpty()) {
-            return relayForUser(new AgentTokens(session, name.orElse("mcp"), branches));
+            var tokens = new AgentTokens(session, name.orElse("mcp"), branches);
+            return converse(session.node(tokens::current), memory, tokens::revoke);
         }
         Optional<ManagedNode> node = session.managed(settings);
         if (node.isEmpty() && (name.isPresent() || !settings.isEmpty())) {
@@ -105,26 +120,28 @@ public final class McpCommand {
                     Failure.INVALID_REQUEST,
                     "--set and --embedding-model need --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
         }
-        return name.isEmpty()
-                ? relay(session.node().mcp())
-                : relayAs(node.orElseThrow(), name.get(), branches);
-    }
-
-    private int relayForUser(AgentTokens tokens) throws IOException {
-        Runtime.getRuntime().addShutdownHook(new Thread(tokens::revoke));
-        try {
-            return relay(session.node(tokens::current).mcp());
-        } finally {
-            tokens.revoke();
+        if (node.isPresent() && memory.isPresent()) {
+            prepareMemory(node.get().client(Optional.empty()), memory.get(), name.isPresent());
+        } else if (branches.isPresent()) {
+            Graphs graphs = node.orElseThrow().client(Optional.empty()).graphs();
+            // An agent that is restricted to branches cannot create a graph.
+            if (graphs.list(Optional.of(1), Optional.empty()).graphs().isEmpty()) {
+                createGraph(graphs, MEMORY);
+            }
         }
+        return name.isEmpty()
+                ? converse(session.node(), memory, () -> {})
+                : converseAs(
+                        node.orElseThrow(),
+                        name.get(),
+                        branches.or(() -> memory.map(_ -> "agent/")),
+                        memory);
     }
 
-    private int relayAs(ManagedNode node, String name, Optional<String> branches)
+    private int converseAs(
+            ManagedNode node, String name, Optional<String> branches, Optional<String> memory)
             throws IOException {
         HedgerowClient administrator = node.client(Optional.empty());
-        if (branches.isPresent()) {
-            createFirstGraph(administrator.graphs());
-        }
         Token token =
                 administrator.call(
                         AccessEndpoints.CREATE_TOKEN,
@@ -135,30 +152,119 @@ public final class McpCommand {
                                 branches,
                                 Optional.empty(),
                                 Optional.empty()));
-        var isRevoked = new AtomicBoolean();
-        Runnable revoke =
+        return converse(
+                node.client(token.token()),
+                memory,
                 () -> {
-                    if (!isRevoked.getAndSet(true) && node.isRunning()) {
+                    if (node.isRunning()) {
                         var _ =
                                 administrator.call(
                                         AccessEndpoints.REVOKE_TOKEN,
                                         new AccessEndpoints.OfToken(token.id()));
                     }
-                };
-        Runtime.getRuntime().addShutdownHook(new Thread(revoke));
+                });
+    }
+
+    /**
+     * Relays a conversation until the input ends or the process is asked to stop.
+     *
+     * @param revoke runs once, at the end
+     */
+    private int converse(HedgerowClient agent, Optional<String> memory, Runnable revoke)
+            throws IOException {
+        Optional<String> reviewed;
         try {
-            return relay(node.client(token.token()).mcp());
-        } finally {
+            reviewed =
+                    memory.filter(graph ->
+                            agent.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph)).reviewed());
+        } catch (RuntimeException e) {
             revoke.run();
+            throw e;
+        }
+        // A signal can arrive while the end of the input is handled, and must wait for that.
+        var end =
+                new FutureTask<>(
+                        () -> {
+                            reviewed.ifPresent(graph -> propose(agent, graph));
+                            revoke.run();
+                        },
+                        0);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> runOnce(end)));
+        try {
+            // An earlier conversation can have been killed before it proposed.
+            reviewed.ifPresent(graph -> propose(agent, graph));
+            return relay(memory.map(agent::memoryTools).orElseGet(agent::mcp));
+        } finally {
+            runOnce(end);
         }
     }
 
-    /** An agent that is restricted to branches cannot create one. */
-    private static void createFirstGraph(Graphs graphs) {
+    private static void runOnce(FutureTask<?> task) {
+        task.run();
         try {
-            if (graphs.list(Optional.of(1), Optional.empty()).graphs().isEmpty()) {
-                var _ = graphs.create("memory");
-            }
+            var _ = task.get();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException _) {
+            // The node has gone, and nobody can use the token without its secret.
+        }
+    }
+
+    private void propose(HedgerowClient agent, String graph) {
+        try {
+            var _ =
+                    agent.call(
+                            MemoryEndpoints.PROPOSE,
+                            new MemoryEndpoints.ProposeRequest(
+                                    graph, new Memory.Propose(Optional.empty())));
+        } catch (ClientException | HedgerowException e) {
+            session.terminal()
+                    .err()
+                    .println(
+                            "hedgerow: No review was opened, so the next conversation will do that: "
+                                    + e.getMessage());
+        }
+    }
+
+    /**
+     * Creates the graph of a directory's memory with its indexes, and protects it if agents have
+     * names.
+     */
+    private void prepareMemory(HedgerowClient administrator, String graph, boolean isReviewed) {
+        createGraph(administrator.graphs(), graph);
+        // An administrator has a standing branch exactly if main is protected.
+        boolean isProtected =
+                administrator.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph)).reviewed();
+        if (isProtected && !isReviewed) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Only reviews change the graph %s: give the agent a name with --as NAME"
+                            .formatted(graph));
+        }
+        try {
+            var _ = administrator.call(MemoryEndpoints.PREPARE_MEMORY, new OfGraph(graph));
+        } catch (ClientException e) {
+            // The agent can still recall, and its first write reports what is in the way.
+            session.terminal()
+                    .err()
+                    .println(
+                            "hedgerow: The indexes of the memory are incomplete: "
+                                    + e.getMessage());
+        }
+        if (isReviewed && !isProtected) {
+            var _ =
+                    administrator
+                            .graph(graph)
+                            .protectBranch(
+                                    "main",
+                                    new History.ChangeBranch(
+                                            true, Optional.empty(), Optional.empty()));
+        }
+    }
+
+    private static void createGraph(Graphs graphs, String name) {
+        try {
+            var _ = graphs.create(name);
         } catch (ClientException e) {
             if (!e.code().equals(Failure.ALREADY_EXISTS.code())) {
                 throw e;

@@ -182,6 +182,13 @@ public final class ReviewCommands implements PlainCommand.Group {
         } else {
             session.print(changes.nextStep(review, effect));
         }
+        if (review.standing()) {
+            session.print(
+                    "Reject it with: "
+                            + session.command(
+                                    "review close %s %s --if-from %s --message TEXT"
+                                            .formatted(review.graph(), id, effect.fromCommit())));
+        }
         return 0;
     }
 
@@ -455,14 +462,25 @@ public final class ReviewCommands implements PlainCommand.Group {
                                         .formatted(id, r.branch(), r.graph(), r.commit())));
     }
 
-    @Command(name = "close", description = "Close a review without a merge")
+    @Command(
+            name = "close",
+            description =
+                    "Close a review without a merge. That of a memory is rejected: its rows leave the agent's branch")
     int close(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
             @Option(names = "--message", defaultValue = "", description = "The reason")
-                    String reason) {
+                    String reason,
+            @Option(
+                            names = "--if-from",
+                            paramLabel = "COMMIT",
+                            description =
+                                    "Only if the review has this commit, which 'review show' prints")
+                    Optional<String> ifFrom) {
         return session.answer(
-                session.node().graph(graphAddress.graph()).closeReview(id, reason),
+                session.node()
+                        .graph(graphAddress.graph())
+                        .closeReview(id, new Review.CloseReview(Optional.of(reason), ifFrom)),
                 r -> session.print("Closed %s of %s".formatted(r.id(), r.graph())));
     }
 }

@@ -1,6 +1,8 @@
 package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -9,11 +11,13 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Reader.Entry;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +71,25 @@ public final class ValueOrigins implements AutoCloseable {
      */
     private record Version(
             @Nullable Map<Integer, Object> values, Optional<CommitTimestamp> writer) {}
+
+    /** See {@code Graph.origins}. */
+    public static Map<EntityKey.NodeKey, Commit> ofNodes(
+            GraphContext context, ViewAddress address, List<EntityKey.NodeKey> nodes) {
+        var found = new HashMap<EntityKey.NodeKey, Commit>();
+        try (var now = context.store().snapshot();
+                var origins = new ValueOrigins(context)) {
+            ResolvedView view = ResolvedView.resolve(now, context, address);
+            var state = new State(view.branch(), view.at());
+            var keys = new KeyParser(context.rows(view.branch().schemaVersion()));
+            for (EntityKey.NodeKey node : nodes) {
+                Ref ref = keys.ref(node);
+                if (origins.has(state, ref, Objects::nonNull, true)) {
+                    origins.of(state, ref, row -> row).ifPresent(commit -> found.put(node, commit));
+                }
+            }
+        }
+        return found;
+    }
 
     /** The commit that set the value which a part of a row has in a state. */
     public Optional<Commit> of(State state, Ref ref, Part part) {

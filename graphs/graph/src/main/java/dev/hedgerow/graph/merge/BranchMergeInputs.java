@@ -40,6 +40,10 @@ final class BranchMergeInputs extends MergeInputs {
         }
     }
 
+    MergeSource source() {
+        return source;
+    }
+
     @Override
     BranchOverlay theirs() {
         return source.theirs();

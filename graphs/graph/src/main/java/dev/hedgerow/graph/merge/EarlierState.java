@@ -64,13 +64,7 @@ final class EarlierState implements AutoCloseable {
     boolean eachChangedSince(BranchOverlay branch, Predicate<Ref> more) {
         if (part.isPresent()) {
             var keys = new KeyParser(graphContext.rows(branch.schemaVersion()));
-            return part.get().stream()
-                    .<Ref>map(key ->
-                            switch (key) {
-                                case EntityKey.NodeKey node -> keys.ref(node);
-                                case EntityKey.EdgeKey edge -> keys.ref(edge);
-                            })
-                    .allMatch(more);
+            return part.get().stream().map(keys::ref).allMatch(more);
         }
         return History.eachChangedSince(branch, MergeBase.commonUntil(branch, rows()), more);
     }

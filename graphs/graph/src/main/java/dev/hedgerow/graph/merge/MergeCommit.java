@@ -112,6 +112,7 @@ final class MergeCommit {
     private static boolean canKeepRows(MergeRequest request, Schema schema) {
         return request.otherwise().isPresent()
                 || schema.isOpen()
+                || request.part().filter(part -> !part.without().isEmpty()).isPresent()
                 || !request.resolutions().isEmpty()
                 || Stream.concat(schema.nodes().stream(), schema.edges().stream())
                         .flatMap(type -> type.properties().stream())

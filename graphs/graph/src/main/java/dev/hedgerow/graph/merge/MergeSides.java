@@ -16,6 +16,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -44,7 +45,14 @@ record MergeSides(
         return versions(ref, base(ref, result), read(ours, ref, result), read(theirs, ref, result));
     }
 
-    /** The same for versions that were read already. */
+    /** Whether the merged branch has another version of a row than the base. */
+    boolean differsInTheirs(Ref ref) {
+        Schema result = rows().schema();
+        return result.find(ref.type()).isPresent()
+                && !Objects.equals(base(ref, result), read(theirs, ref, result));
+    }
+
+    /** The three versions of a row, if they were read already. */
     RowVersions versions(
             Ref ref,
             @Nullable Map<Integer, Object> before,

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.merge;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Source;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -13,6 +14,7 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -21,8 +23,10 @@ import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +99,7 @@ sealed interface MergeSource {
         private final Target target;
         private final BranchRecord from;
         private final BranchOverlay theirs;
+        private final CommitTimestamp theirsAt;
         private final MergeBase base;
         private final SchemaMerge.Result schema;
 
@@ -102,14 +107,18 @@ sealed interface MergeSource {
             this.context = context;
             this.request = request;
             this.target = target;
-            from = BranchRecord.readable(target.catalog(), context.id(), request.from());
-            if (from.number() == target.into().number()) {
+            BranchRecord named =
+                    BranchRecord.readable(target.catalog(), context.id(), request.from());
+            if (named.number() == target.into().number()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The branch '%s' cannot be merged into itself".formatted(from.name()));
+                        "The branch '%s' cannot be merged into itself".formatted(named.name()));
             }
+            Reader top = request.part().map(part -> earlier(part.upTo())).orElse(target.now());
+            theirs = BranchOverlay.of(context.id(), named, top, target.past());
+            from = request.part().isEmpty() ? named : theirs.recordOf(context.id(), named);
+            theirsAt = top.stamp();
             schema = SchemaMerge.of(target.catalog(), context, from, target.into());
-            theirs = BranchOverlay.of(context.id(), from, target.now(), target.past());
             base =
                     MergeBase.find(
                             target.now(),
@@ -118,6 +127,12 @@ sealed interface MergeSource {
                             target.ours(),
                             theirs,
                             List.of(from, target.into()));
+        }
+
+        private Reader earlier(CommitTimestamp commit) {
+            var address = new ViewAddress.AtTimestamp(request.from(), commit);
+            return target.past()
+                    .apply(ResolvedView.resolve(target.catalog(), context, address).at());
         }
 
         @Override
@@ -137,7 +152,13 @@ sealed interface MergeSource {
 
         @Override
         public boolean eachChanged(Predicate<Ref> more) {
-            return base.eachChanged(more);
+            var keys = new KeyParser(schema.rows());
+            Set<Ref> skipped =
+                    request.part().stream()
+                            .flatMap(part -> part.without().stream())
+                            .map(keys::ref)
+                            .collect(Collectors.toSet());
+            return base.eachChanged(ref -> skipped.contains(ref) || more.test(ref));
         }
 
         @Override
@@ -156,10 +177,7 @@ sealed interface MergeSource {
         @Override
         public ConflictSources conflictSources(ValueOrigins.State ours) {
             return new ConflictSources(
-                    context,
-                    base.states(),
-                    ours,
-                    new ValueOrigins.State(from, target.now().stamp()));
+                    context, base.states(), ours, new ValueOrigins.State(from, theirsAt));
         }
 
         /** While no other merge into the branch was committed, the merge base stays the same. */

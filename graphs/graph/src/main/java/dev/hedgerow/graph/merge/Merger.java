@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Previews and executes merges. A small merge is one ordinary transaction. If it becomes too large,
@@ -119,6 +121,22 @@ public final class Merger {
         } catch (HedgerowException e) {
             throwUnlessTooLarge(e);
             return large.preview(request, listing, inputs);
+        }
+    }
+
+    /** See {@code Graph.changedBySource}. */
+    public Set<EntityKey> changedBySource(MergeRequest request) {
+        try (var inputs = new BranchMergeInputs(graphContext, request)) {
+            return changedKeys(inputs.source()::eachChanged).stream()
+                    .filter(inputs.states()::differsInTheirs)
+                    .map(inputs.rows()::key)
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
+        } catch (TooLarge e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.LIMIT_EXCEEDED,
+                    "The branch '%s' has changed too many rows to list them: use 'hedgerow revert --to', or delete it"
+                            .formatted(request.from()));
         }
     }
 

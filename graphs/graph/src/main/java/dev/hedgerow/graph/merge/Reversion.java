@@ -118,16 +118,18 @@ public final class Reversion {
 
     private static MergeRequest merge(MergeRequest.RevertTo request) {
         return new MergeRequest(
-                MergeRequest.Source.BRANCH,
-                request.at().toString(),
-                request.branch(),
-                Map.of(),
-                Optional.of(new MergeRequest.Resolution.Theirs()),
-                MergeRequest.Heads.into(request.ifHead()),
-                request.message().isEmpty() ? "revert to " + request.at() : request.message(),
-                request.actor(),
-                request.idempotencyKey(),
-                request.inCommit());
+                        MergeRequest.Source.BRANCH,
+                        request.at().toString(),
+                        request.branch(),
+                        Map.of(),
+                        Optional.of(new MergeRequest.Resolution.Theirs()),
+                        MergeRequest.Heads.into(request.ifHead()),
+                        request.message().isEmpty()
+                                ? "revert to " + request.at()
+                                : request.message(),
+                        request.actor(),
+                        request.idempotencyKey())
+                .inCommit(request.inCommit());
     }
 
     private static WriteOutcome outcome(MergeOutcome outcome) {

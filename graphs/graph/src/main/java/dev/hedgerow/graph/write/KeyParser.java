@@ -2,6 +2,7 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -23,6 +24,13 @@ public final class KeyParser {
 
     public KeyParser(RowMapper rowMapper) {
         this.rowMapper = rowMapper;
+    }
+
+    public Ref ref(EntityKey key) {
+        return switch (key) {
+            case EntityKey.NodeKey node -> ref(node);
+            case EntityKey.EdgeKey edge -> ref(edge);
+        };
     }
 
     public NodeRef ref(EntityKey.NodeKey key) {

@@ -42,21 +42,26 @@ final class ClassicServer {
         this.tools = tools;
         this.json = json;
         this.validator = validator;
+        var capabilities = McpSchema.ServerCapabilities.builder().tools(false);
         var _ =
                 McpServer.sync(transport)
                         .serverInfo("hedgerow", version)
                         .capabilities(
-                                McpSchema.ServerCapabilities.builder()
-                                        .tools(false)
-                                        .resources(false, false)
-                                        .prompts(false)
+                                (tools.isMemory()
+                                                ? capabilities
+                                                : capabilities
+                                                        .resources(false, false)
+                                                        .prompts(false))
                                         .build())
                         .jsonMapper(json)
                         .jsonSchemaValidator(validator)
                         .validateToolInputs(true)
                         .immediateExecution(true)
-                        .resourceTemplates(List.of(schemas()))
-                        .prompts(GraphResources.TASKS.stream().map(this::prompt).toList())
+                        .resourceTemplates(tools.isMemory() ? List.of() : List.of(schemas()))
+                        .prompts(
+                                tools.isMemory()
+                                        ? List.of()
+                                        : GraphResources.TASKS.stream().map(this::prompt).toList())
                         .tools(tools.catalog().tools().stream().map(this::specification).toList())
                         .build();
     }
@@ -195,10 +200,10 @@ final class ClassicServer {
     }
 
     private static Tool definition(ToolDescription tool) {
-        return Tool.builder(tool.name(), tool.input())
+        var builder = Tool.builder(tool.name(), tool.input());
+        return (tool.output().isEmpty() ? builder : builder.outputSchema(tool.output()))
                 .title(tool.title())
                 .description(tool.description())
-                .outputSchema(tool.output())
                 .annotations(
                         ToolAnnotations.builder()
                                 .readOnlyHint(tool.effect() == Effect.READ)

@@ -61,7 +61,7 @@ final class CurrentServer {
             JsonSchemaValidator validator,
             byte[] secret) {
         this.tools = tools;
-        this.server =
+        var builder =
                 McpServer.builder()
                         .serverInfo(Implementation.builder("hedgerow", version).build())
                         .jsonMapper(json)
@@ -76,18 +76,24 @@ final class CurrentServer {
                                         json,
                                         validator,
                                         0,
-                                        McpSchema.CacheScope.PRIVATE))
-                        .feature(new TasksFeature(tools))
-                        .feature(
-                                ResourcesFeature.ofSync(
-                                        new Schemas(), json, 0, McpSchema.CacheScope.PRIVATE))
-                        .feature(
-                                PromptsFeature.ofSync(
-                                        new Prompts(),
-                                        json,
-                                        CATALOG_MS,
-                                        McpSchema.CacheScope.PUBLIC))
-                        .build();
+                                        McpSchema.CacheScope.PRIVATE));
+        this.server =
+                tools.isMemory()
+                        ? builder.build()
+                        : builder.feature(new TasksFeature(tools))
+                                .feature(
+                                        ResourcesFeature.ofSync(
+                                                new Schemas(),
+                                                json,
+                                                0,
+                                                McpSchema.CacheScope.PRIVATE))
+                                .feature(
+                                        PromptsFeature.ofSync(
+                                                new Prompts(),
+                                                json,
+                                                CATALOG_MS,
+                                                McpSchema.CacheScope.PUBLIC))
+                                .build();
     }
 
     /** Answers a request on the calling thread. */
@@ -236,10 +242,10 @@ final class CurrentServer {
     }
 
     private static Tool definition(ToolDescription tool) {
-        return Tool.builder(tool.name(), tool.input())
+        var builder = Tool.builder(tool.name(), tool.input());
+        return (tool.output().isEmpty() ? builder : builder.outputSchema(tool.output()))
                 .title(tool.title())
                 .description(tool.description())
-                .outputSchema(tool.output())
                 .annotations(
                         ToolAnnotations.builder()
                                 .readOnlyHint(tool.effect() == Effect.READ)

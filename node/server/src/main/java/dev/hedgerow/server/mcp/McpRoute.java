@@ -2,6 +2,7 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.SignIn;
 import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Problems;
 import dev.hedgerow.core.Reply;
@@ -29,12 +30,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The route {@code POST /mcp}, the Streamable HTTP transport without sessions. The servers are
- * created with the first request, because most nodes get none.
+ * The routes {@code POST /mcp} and {@code POST /mcp/memory/GRAPH}, the Streamable HTTP transport
+ * without sessions. The servers are created with the first request, because most nodes get none.
  */
 public final class McpRoute {
     private static final String PATH = "/mcp";
@@ -43,13 +45,15 @@ public final class McpRoute {
     private static final Map<String, String> NAMED =
             Map.of("tools/call", "name", "prompts/get", "name", "resources/read", "uri");
 
-    private final List<HttpRoute> routes;
+    private final LocalRequests requests;
     private final RestContext rest;
     private final String version;
     private final Environment environment;
     private final Optional<Path> directory;
     private final McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
-    private volatile @Nullable Servers servers;
+
+    /** By whether they serve a memory. */
+    private final Map<Boolean, Servers> servers = new ConcurrentHashMap<>();
 
     /**
      * @param routes the REST API, whose routes the tools use
@@ -61,7 +65,7 @@ public final class McpRoute {
             String version,
             Environment environment,
             Optional<Path> directory) {
-        this.routes = List.copyOf(routes);
+        this.requests = new LocalRequests(routes);
         this.rest = rest;
         this.version = version;
         this.environment = environment;
@@ -72,8 +76,20 @@ public final class McpRoute {
 
     public List<HttpRoute> routes() {
         return List.of(
-                HttpRoute.post(PATH, this::answer).withTraces(),
+                HttpRoute.post(PATH, call -> answer(call, Optional.empty())).withTraces(),
+                HttpRoute.post(
+                                PATH + "/memory/{graph}",
+                                call -> answer(call, Optional.of(memory(call))))
+                        .withTraces(),
                 HttpRoute.get(METADATA, this::metadata));
+    }
+
+    /** A client whose conversations have an end sends {@code propose=false}, and proposes then. */
+    private static MemoryTools.Target memory(HttpCall call) {
+        Optional<String> proposes = call.allowQueryParameters("propose", "tenant").query("propose");
+        return new MemoryTools.Target(
+                call.parameter("graph"),
+                proposes.isEmpty() || Parameters.flag("propose", proposes));
     }
 
     private Optional<SignIn.Client> provider(HttpCall call) {
@@ -125,7 +141,7 @@ public final class McpRoute {
                 .orElse(reply);
     }
 
-    private Reply answer(HttpCall call) {
+    private Reply answer(HttpCall call, Optional<MemoryTools.Target> memory) {
         Principal principal;
         try {
             principal = rest.authenticate(call);
@@ -135,37 +151,34 @@ public final class McpRoute {
             }
             return challenge(call, e);
         }
-        return answer(call, principal);
+        return answer(call, principal, memory);
     }
 
-    private boolean exceedsScope(Principal principal, JsonRpc.JSONRPCRequest request) {
+    private boolean exceedsScope(
+            ToolSet tools, Principal principal, JsonRpc.JSONRPCRequest request) {
         return request.method().equals("tools/call")
                 && request.params() instanceof Map<?, ?> params
-                && servers().tools().catalog().tools().stream()
+                && tools.catalog().tools().stream()
                         .anyMatch(tool ->
                                 tool.name().equals(params.get("name"))
                                         && CallerAccess.exceedsScope(principal, tool));
     }
 
-    /** Two first requests can each create servers, which are equal. */
-    private Servers servers() {
-        Servers known = servers;
-        if (known == null) {
-            var tools = new ToolSet(new LocalRequests(routes), environment.clock());
-            var validator = new DefaultJsonSchemaValidator();
-            var secret = new byte[SECRET_BYTES];
-            environment.random().nextBytes(secret);
-            known =
-                    new Servers(
-                            tools,
-                            new CurrentServer(tools, version, json, validator, secret),
-                            new ClassicServer(tools, version, json, validator));
-            servers = known;
-        }
-        return known;
+    private Servers create(boolean isMemory) {
+        ToolSet tools =
+                isMemory
+                        ? ToolSet.memory(requests)
+                        : ToolSet.general(requests, environment.clock());
+        var validator = new DefaultJsonSchemaValidator();
+        var secret = new byte[SECRET_BYTES];
+        environment.random().nextBytes(secret);
+        return new Servers(
+                tools,
+                new CurrentServer(tools, version, json, validator, secret),
+                new ClassicServer(tools, version, json, validator));
     }
 
-    private Reply answer(HttpCall call, Principal principal) {
+    private Reply answer(HttpCall call, Principal principal, Optional<MemoryTools.Target> memory) {
         String text = new String(call.bytes(), StandardCharsets.UTF_8);
         var caller =
                 new ToolSet.Caller(
@@ -173,7 +186,8 @@ public final class McpRoute {
                         call.key(),
                         call.origin(),
                         principal,
-                        directory);
+                        directory,
+                        memory);
         var context = McpTransportContext.create(Map.of(ToolSet.CALLER, caller));
         JsonRpc.JSONRPCMessage message;
         try {
@@ -185,21 +199,22 @@ public final class McpRoute {
             // a notification or a response, which no request waits for
             return new Reply.Bytes(202, new byte[0], "application/json", Map.of());
         }
-        if (exceedsScope(principal, request)) {
+        Servers own = servers.computeIfAbsent(memory.isPresent(), this::create);
+        if (exceedsScope(own.tools(), principal, request)) {
             return challenge(
                     call,
                     HedgerowException.of(
                             Failure.FORBIDDEN, "This tool needs the scope graphs:propose"));
         }
-        return span(request)
+        return span(own.tools(), request)
                 .around(() ->
                         isCurrent(request)
-                                ? current(call, context, request)
-                                : classic(context, text));
+                                ? current(own.current(), call, context, request)
+                                : classic(own.classic(), context, text));
     }
 
     /** Agents pass their trace in {@code _meta}, because other transports have no headers. */
-    private Span span(JsonRpc.JSONRPCRequest request) {
+    private Span span(ToolSet tools, JsonRpc.JSONRPCRequest request) {
         Map<?, ?> params = request.params() instanceof Map<?, ?> map ? map : Map.of();
         Optional<String> parent =
                 params.get("_meta") instanceof Map<?, ?> meta
@@ -208,7 +223,7 @@ public final class McpRoute {
                         : Optional.empty();
         Span span = environment.tracer().begin(Tracer.Kind.INTERNAL, "mcp", parent);
         if (span.isRecorded()) {
-            servers().tools().catalog().tools().stream()
+            tools.catalog().tools().stream()
                     .map(ToolDescription::name)
                     .filter(name -> name.equals(params.get("name")))
                     .forEach(name -> span.set("gen_ai.tool.name", name));
@@ -217,12 +232,15 @@ public final class McpRoute {
     }
 
     private Reply current(
-            HttpCall call, McpTransportContext context, JsonRpc.JSONRPCRequest request) {
+            CurrentServer server,
+            HttpCall call,
+            McpTransportContext context,
+            JsonRpc.JSONRPCRequest request) {
         Optional<String> mismatch = mismatch(call, request);
         if (mismatch.isPresent()) {
             return error(request.id(), ErrorCodes.HEADER_MISMATCH, mismatch.get());
         }
-        return switch (servers().current().answer(context, request)) {
+        return switch (server.answer(context, request)) {
             case McpTransportResponse.Result result -> reply(200, result.response());
             case McpTransportResponse.Error error ->
                     reply(status(error.response()), error.response());
@@ -265,11 +283,11 @@ public final class McpRoute {
         return Optional.empty();
     }
 
-    private Reply classic(McpTransportContext context, String text) {
+    private Reply classic(ClassicServer server, McpTransportContext context, String text) {
         try {
             var message = McpSchema.deserializeJsonRpcMessage(json, text);
             return message instanceof McpSchema.JSONRPCRequest request
-                    ? reply(200, servers().classic().answer(context, request))
+                    ? reply(200, server.answer(context, request))
                     : error(null, ErrorCodes.INVALID_REQUEST, "The message is not a request");
         } catch (IOException _) {
             return error(null, ErrorCodes.PARSE_ERROR, "The body is not a message of JSON-RPC 2.0");

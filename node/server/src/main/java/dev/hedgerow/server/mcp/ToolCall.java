@@ -84,9 +84,9 @@ record ToolCall(
         return "%s/g/%s/reviews/%s".formatted(caller.origin(), encoded(graph), reviewId);
     }
 
-    /** The argument {@code graph}. */
+    /** The graph of a memory, or the argument {@code graph}. */
     String graph() {
-        return text("graph");
+        return caller.memory().map(MemoryTools.Target::graph).orElseGet(() -> text("graph"));
     }
 
     /** The argument {@code parameters}. */

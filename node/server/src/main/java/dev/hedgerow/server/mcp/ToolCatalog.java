@@ -14,21 +14,20 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
- * The descriptions of {@code tools.yaml}.
+ * The descriptions of a file such as {@code tools.yaml}.
  *
  * @param instructions for the model, about all tools
  */
 record ToolCatalog(String instructions, List<ToolDescription> tools) {
-    private static final String FILE = "tools.yaml";
 
     ToolCatalog {
         tools = List.copyOf(tools);
     }
 
-    static ToolCatalog read() {
-        try (InputStream file = ToolCatalog.class.getResourceAsStream(FILE)) {
+    static ToolCatalog read(String name) {
+        try (InputStream file = ToolCatalog.class.getResourceAsStream(name)) {
             if (file == null) {
-                throw new IllegalStateException("The distribution lacks " + FILE);
+                throw new IllegalStateException("The distribution lacks " + name);
             }
             Map<String, Object> page =
                     new YAMLMapper().readValue(file, new TypeReference<Map<String, Object>>() {});
@@ -43,7 +42,9 @@ record ToolCatalog(String instructions, List<ToolDescription> tools) {
                                 text(tool, "description"),
                                 Effect.valueOf(text(tool, "effect").toUpperCase(Locale.ROOT)),
                                 schema(object(tool, "input"), types, true),
-                                schema(object(tool, "output"), types, false)));
+                                tool.containsKey("output")
+                                        ? schema(object(tool, "output"), types, false)
+                                        : Map.of()));
             }
             return new ToolCatalog(text(page, "instructions"), tools);
         } catch (IOException e) {

@@ -8,7 +8,7 @@ import java.util.Map;
  * A tool as clients see it.
  *
  * @param input the JSON Schema of the arguments
- * @param output the JSON Schema of the result
+ * @param output the JSON Schema of the result; empty if it is not declared
  */
 record ToolDescription(
         String name,

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** All tools with their code, and the form of their answers. */
+/** The general tools or those of a memory, with their code, and the form of their answers. */
 final class ToolSet {
     /** The name of a failure in the metadata of a result, for programs. Models read the text. */
     static final String FAILURE = "dev.hedgerow/failure";
@@ -31,13 +31,15 @@ final class ToolSet {
      * @param key the idempotency key of the request, for a call without one
      * @param origin scheme, host and port with which the caller reaches this node, for links
      * @param directory of a managed node, for commands
+     * @param memory empty for the general tools
      */
     record Caller(
             String token,
             Optional<String> key,
             String origin,
             Principal principal,
-            Optional<Path> directory) {}
+            Optional<Path> directory,
+            Optional<MemoryTools.Target> memory) {}
 
     /** A tool with its code. */
     record Tool(ToolDescription description, ToolFunction function) {}
@@ -46,21 +48,39 @@ final class ToolSet {
         return (Caller) context.get(CALLER);
     }
 
-    private final ToolCatalog catalog = ToolCatalog.read();
-    private final Map<String, ToolFunction> functions = new LinkedHashMap<>();
+    private final ToolCatalog catalog;
+    private final Map<String, ToolFunction> functions;
+    private final boolean isMemory;
     private final LocalRequests requests;
     private final JsonMapper json = new JsonMapper();
 
-    ToolSet(LocalRequests requests, Clock clock) {
-        this.requests = requests;
+    static ToolSet general(LocalRequests requests, Clock clock) {
+        var functions = new LinkedHashMap<String, ToolFunction>();
         functions.putAll(ReadTools.functions());
         functions.putAll(WriteTools.functions());
         functions.putAll(StoredTools.functions());
         functions.putAll(new OperationTools(clock).functions());
+        return new ToolSet(ToolCatalog.read("tools.yaml"), functions, requests, false);
+    }
+
+    static ToolSet memory(LocalRequests requests) {
+        return new ToolSet(
+                ToolCatalog.read("memory.yaml"), MemoryTools.functions(), requests, true);
+    }
+
+    private ToolSet(
+            ToolCatalog catalog,
+            Map<String, ToolFunction> functions,
+            LocalRequests requests,
+            boolean isMemory) {
+        this.catalog = catalog;
+        this.functions = functions;
+        this.requests = requests;
+        this.isMemory = isMemory;
         List<String> described = catalog.tools().stream().map(ToolDescription::name).toList();
         if (described.size() != functions.size() || !functions.keySet().containsAll(described)) {
             throw new IllegalStateException(
-                    "tools.yaml describes %s, but there is code for %s"
+                    "The catalog describes %s, but there is code for %s"
                             .formatted(described, functions.keySet()));
         }
     }
@@ -69,20 +89,30 @@ final class ToolSet {
         return catalog;
     }
 
+    /** A memory has no stored queries, resources, prompts or tasks. */
+    boolean isMemory() {
+        return isMemory;
+    }
+
     LocalRequests requests() {
         return requests;
     }
 
-    /** The instructions for a caller. Only a catalog that shows branches describes its own. */
+    /** The instructions for a caller. A memory has no branches to tell about. */
     String instructions(Caller caller) {
         return catalog.instructions()
-                + (functions.containsKey("list_branches")
-                        ? CallerAccess.describe(new ToolCall(Map.of(), Map.of(), caller, requests))
-                        : "");
+                + (isMemory
+                        ? ""
+                        : CallerAccess.describe(
+                                new ToolCall(Map.of(), Map.of(), caller, requests)));
     }
 
     /** The tools of a caller. */
     List<ToolDescription> list(Caller caller) {
+        if (isMemory) {
+            return MemoryTools.usable(
+                    catalog.tools(), new ToolCall(Map.of(), Map.of(), caller, requests));
+        }
         StoredTools stored = stored(caller);
         var tools =
                 new ArrayList<>(stored.isLimited() ? List.<ToolDescription>of() : catalog.tools());
@@ -102,7 +132,7 @@ final class ToolSet {
      * rights.
      */
     Optional<Tool> find(String name, Caller caller) {
-        return StoredTools.isName(name)
+        return !isMemory && StoredTools.isName(name)
                 ? stored(caller).find(name)
                 : catalog.tools().stream()
                         .filter(tool -> tool.name().equals(name))
@@ -158,7 +188,11 @@ final class ToolSet {
                 e.failure() == Failure.OUTCOME_UNKNOWN
                         ? "unknown: the change may have happened"
                         : "none: nothing was changed");
-        content.put("next_step", nextStep(e.failure()));
+        content.put(
+                "next_step",
+                MemoryTools.nextStep(e.failure())
+                        .filter(_ -> isMemory)
+                        .orElse(nextStep(e.failure())));
         for (String list : List.of("violations", "conflicts")) {
             if (problem.get(list) instanceof List<?> all) {
                 content.put(list, AnswerSize.fitting(AnswerValues.list(all)));
@@ -175,6 +209,7 @@ final class ToolSet {
             case MERGE_CONFLICT ->
                     "Call merge again with a resolution for each conflict, or with `take`. A duplicate needs unify_duplicates.";
             case FORBIDDEN -> "Work on a branch that your token can write to, or ask the user.";
+            case DISK_FULL -> "Tell the user that the disk is full. Reading still works.";
             case UNAUTHENTICATED -> "Ask the user for a valid token.";
             case OUTCOME_UNKNOWN ->
                     "Repeat the call with the same `idempotency_key`, or read first.";

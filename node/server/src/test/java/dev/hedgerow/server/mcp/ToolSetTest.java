@@ -20,14 +20,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The failures of tools. */
 class ToolSetTest {
     private final ToolSet tools =
-            new ToolSet(new LocalRequests(List.of()), Environment.system().clock());
+            ToolSet.general(new LocalRequests(List.of()), Environment.system().clock());
     private final ToolSet.Caller caller =
             new ToolSet.Caller(
                     "token",
                     Optional.empty(),
                     "",
                     Principal.ofNode("a", "a", "t", Privilege.WRITE),
-                    Optional.of(Path.of("/ann's notes")));
+                    Optional.of(Path.of("/ann's notes")),
+                    Optional.empty());
 
     @ParameterizedTest
     @CsvSource(

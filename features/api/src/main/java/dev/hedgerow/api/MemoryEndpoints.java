@@ -1,0 +1,65 @@
+package dev.hedgerow.api;
+
+/**
+ * An open graph as the memory of agents. A caller who may write an unprotected {@code main} does
+ * so. Every other writer has a standing branch, which follows {@code main} and is merged by
+ * reviews.
+ */
+public interface MemoryEndpoints {
+    /** Where the caller's facts go. */
+    Endpoint<OfGraph, Memory> SHOW_MEMORY =
+            Endpoint.get("/v1/graphs/{graph}/memory", OfGraph.class, Memory.class);
+
+    /**
+     * Declares the indexes of a memory on {@code main}. Otherwise each agent declares them on its
+     * branch, and its first review has them.
+     */
+    Endpoint<OfGraph, Memory> PREPARE_MEMORY =
+            Endpoint.put("/v1/graphs/{graph}/memory", OfGraph.class, Memory.class).withoutKey();
+
+    /** Adds facts, entities and links as one commit. */
+    Endpoint<RememberRequest, Memory.Written> REMEMBER =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/memory/remember",
+                    RememberRequest.class,
+                    Memory.Written.class);
+
+    record RememberRequest(String graph, Memory.Remember body) {}
+
+    /** Deletes facts, entities and links as one commit. The history keeps them. */
+    Endpoint<ForgetRequest, Memory.Written> FORGET =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/memory/forget", ForgetRequest.class, Memory.Written.class);
+
+    record ForgetRequest(String graph, Memory.Forget body) {}
+
+    /** Finds facts among the caller's own and those of {@code main}. */
+    Endpoint<RecallRequest, Memory.Recalled> RECALL =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/memory/recall",
+                            RecallRequest.class,
+                            Memory.Recalled.class)
+                    .withoutKey();
+
+    record RecallRequest(String graph, Memory.Recall body) {}
+
+    /**
+     * Merges {@code main} into the caller's standing branch, and says what a query has to read to
+     * see what a recall sees.
+     */
+    Endpoint<OfGraph, Memory.View> REFRESH_MEMORY =
+            Endpoint.post("/v1/graphs/{graph}/memory/refresh", OfGraph.class, Memory.View.class)
+                    .withoutKey();
+
+    /**
+     * Opens or updates the review of the caller's standing branch, if the branch has anything new.
+     */
+    Endpoint<ProposeRequest, Memory.Proposal> PROPOSE =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/memory/propose",
+                            ProposeRequest.class,
+                            Memory.Proposal.class)
+                    .withoutKey();
+
+    record ProposeRequest(String graph, Memory.Propose body) {}
+}

@@ -1,0 +1,152 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Review.LeftOut;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.RowViews;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.reviews.StoredReview.End;
+import dev.hedgerow.reviews.StoredReview.State;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.OpenRow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Rejects the review of a standing branch. The branch outlives its review, so the rows of the
+ * review return to the versions of the target, in the transaction that closes it.
+ */
+record Rejections(Core core, Events events) {
+    /**
+     * Rejects a review. Returns false, and does nothing, for an ordinary review and for an agent
+     * that withdraws its own.
+     *
+     * @param seen the commit of the review that the caller has read
+     */
+    boolean rejects(
+            Call call, Graph graph, StoredReview review, Optional<CommitTimestamp> seen, End end) {
+        Principal principal = call.principal();
+        if (!review.isStanding()
+                || core.store()
+                        .transact(tx -> GraphSettings.standingFor(tx, graph.id(), review.from()))
+                        .equals(Optional.of(principal.actor()))) {
+            return false;
+        }
+        var _ =
+                core.authorizer()
+                        .branch(
+                                principal,
+                                Privilege.APPROVE,
+                                ReviewResource.CLOSE_REVIEW,
+                                graph.id().value(),
+                                review.into());
+        String act = "reject %s %s %s".formatted(review.id(), seen, end.reason());
+        // The key only binds the request, whose repetition finds the review closed by its caller.
+        boolean isRepeated = core.once().of(graph.id()).execute(call, act, _ -> "").replayed();
+        if (!isRepeated
+                || review.state() != State.CLOSED
+                || review.end().filter(each -> each.actor().equals(end.actor())).isEmpty()) {
+            MergeRules.requireCommit(
+                    review.requireOpen(),
+                    new MergeRules.Seen(seen, Optional.empty(), Map.of()).commit(review));
+            reject(principal, graph, review, end);
+        }
+        return true;
+    }
+
+    private void reject(Principal principal, Graph graph, StoredReview review, End end) {
+        Set<EntityKey> changed = new LinkedHashSet<>(graph.changedBySource(review.merge(Map.of())));
+        changed.removeIf(key -> key.type().equals(OpenRow.RETIRED));
+        LeftOut left = record(graph, review, changed, end);
+        RowReverts.addRetiredIds(changed);
+        new RowReverts(
+                        core,
+                        principal,
+                        graph,
+                        review,
+                        ("Rejected " + review.id() + "\n\n" + end.reason()).strip())
+                .atHead(
+                        (target, branch) -> withoutLater(changed, target, branch),
+                        tx -> {
+                            core.accessTokens().requireNotRevoked(tx, principal);
+                            StoredReview now = StandingBranches.requireSame(tx, graph, review);
+                            ReviewStore.put(tx, events, graph.id(), now.ended(State.CLOSED, end));
+                            ReviewNotes.putLeftOut(tx, graph.id(), review.id(), left, "");
+                            ReviewNotes.putUnread(
+                                    tx, graph.id(), review, StandingBranches.REJECTED);
+                            ReviewNotes.hold(
+                                    tx, graph.id(), review.from(), Optional.of(principal.actor()));
+                            new ReviewAudit(core)
+                                    .changed(
+                                            tx,
+                                            principal,
+                                            ReviewResource.CLOSE_REVIEW,
+                                            graph,
+                                            review.id());
+                        });
+    }
+
+    /** The rejected rows as text, the nodes first. */
+    private LeftOut record(Graph graph, StoredReview review, Set<EntityKey> changed, End end) {
+        try (GraphView source =
+                        graph.view(new ViewAddress.AtTimestamp(review.from(), review.commit()));
+                GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
+            Stream<EntityKey> first =
+                    changed.stream()
+                            .sorted(Comparator.comparing(EntityKey.EdgeKey.class::isInstance))
+                            .limit(RowReverts.LINES_MAX);
+            return new LeftOut(
+                    end.actor(),
+                    end.at(),
+                    "",
+                    end.reason(),
+                    changed.size(),
+                    RowReverts.lines(core, graph, first, target, source));
+        }
+    }
+
+    /**
+     * The rows whose revert leaves the agent's later changes as they are. A node stays if a later
+     * relationship needs it, and a relationship does not return to a node that was deleted later.
+     */
+    private static Set<EntityKey> withoutLater(
+            Set<EntityKey> changed, GraphView target, GraphView branch) {
+        EdgeType relationships = branch.schema().edges().getFirst();
+        var keys = new LinkedHashSet<>(changed);
+        keys.removeIf(key ->
+                switch (key) {
+                    case EntityKey.NodeKey node -> {
+                        var edges = new ArrayList<EntityKey>();
+                        if (node.type().equals(OpenRow.NODE)
+                                && RowViews.find(target, node).isEmpty()) {
+                            List.of(
+                                            branch.outgoing(node, relationships),
+                                            branch.incoming(node, relationships))
+                                    .forEach(all -> all.forEach(edge -> edges.add(edge.entity())));
+                        }
+                        yield !changed.containsAll(edges);
+                    }
+                    case EntityKey.EdgeKey edge ->
+                            RowViews.find(target, edge).stream()
+                                    .flatMap(old -> Stream.of(old.source(), old.target()))
+                                    .anyMatch(end ->
+                                            !changed.contains(end)
+                                                    && RowViews.find(branch, end).isEmpty());
+                });
+        return keys;
+    }
+}

@@ -1,0 +1,294 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Memory.Notice;
+import dev.hedgerow.api.Memory.Proposal;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.GraphViews;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Part;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ReviewNotes.StandingMerge;
+import dev.hedgerow.reviews.StoredReview.State;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The branches on which agents keep their memories (decision 0121). A standing branch follows
+ * {@code main}, and its agent goes on writing while a review is open. So its review covers it only
+ * up to the proposed commit.
+ */
+public final class StandingBranches {
+    /** Ends the actor of the commits with which a reviewer reverts rows. */
+    public static final String AS_REVIEWER = " as reviewer";
+
+    static final String LEFT_OUT = "left-out";
+    static final String REJECTED = "rejected";
+    static final String RETURNED = "returned";
+
+    private static final int NOTICES_MAX = 5;
+
+    private final Core core;
+    private final Events events;
+    private final ReviewResource reviews;
+    private final AutomaticMerges automatic;
+
+    StandingBranches(Core core, Events events, ReviewResource reviews, AutomaticMerges automatic) {
+        this.core = core;
+        this.events = events;
+        this.reviews = reviews;
+        this.automatic = automatic;
+    }
+
+    /**
+     * Merges {@code main} into a standing branch, if it has moved. Returns false if a conflict, a
+     * quota or the disk prevents that.
+     */
+    public boolean follow(Principal principal, Graph graph, String branch) {
+        if (graph.missingCommits(branch, Branch.MAIN) == 0) {
+            return true;
+        }
+        try {
+            // The base of the next merge has the rows that were left out as the agent proposed
+            // them. A row whose deletion was left out would look new, and undo a later deletion in
+            // main. The trimmed merge itself is a base without that fault.
+            Optional<StandingMerge> trimmed =
+                    read(now -> ReviewNotes.standingMerge(now, graph.id(), branch))
+                            .filter(StandingMerge::isTrimmed);
+            if (trimmed.isPresent()) {
+                if (!mergeTrimmed(principal, graph, branch, trimmed.get())) {
+                    return false;
+                }
+                var _ =
+                        core.store()
+                                .transact(tx -> {
+                                    ReviewNotes.putFollowed(tx, graph.id(), branch, trimmed.get());
+                                    return branch;
+                                });
+            }
+            return merge(principal, graph, branch, Optional.empty());
+        } catch (HedgerowException _) {
+            // A read goes on with the preview, and a write meets the same obstacle with its own
+            // error.
+            return false;
+        }
+    }
+
+    private boolean mergeTrimmed(
+            Principal principal, Graph graph, String branch, StandingMerge trimmed) {
+        try {
+            return merge(principal, graph, branch, Optional.of(Part.upTo(trimmed.merge())));
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private boolean merge(Principal principal, Graph graph, String branch, Optional<Part> part) {
+        var _ = core.authorizer().commit(principal, "merge", graph.id().value(), branch);
+        MergeRequest request =
+                MergeRequest.of(Branch.MAIN, branch, principal.actor())
+                        .part(part)
+                        .inCommit(core.authorizer().guard(principal, graph, branch).ofMerge());
+        MergeOutcome outcome =
+                core.engine()
+                        .merge(principal.origin(), principal.account(), graph, request, _ -> {});
+        return outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate;
+    }
+
+    /** Whether a review of the branch waits for a reviewer. */
+    public boolean isProposed(Graph graph, String branch) {
+        return reviews.findOpen(graph, branch, Branch.MAIN)
+                .filter(review -> review.state() == State.OPEN)
+                .isPresent();
+    }
+
+    /**
+     * Opens the review of a branch, or moves it to the head if the branch has anything new. A
+     * review that would change nothing any more is withdrawn.
+     *
+     * @param message if empty, the review keeps its message
+     */
+    public Proposal propose(
+            Principal principal, Graph graph, String branch, Optional<String> message) {
+        var _ = follow(principal, graph, branch);
+        Optional<StoredReview> open = reviews.findOpen(graph, branch, Branch.MAIN);
+        MergePreview whole =
+                preview(principal, graph, MergeRequest.of(branch, Branch.MAIN, principal.actor()));
+        if (whole.inConflict() == 0 && GraphViews.counts(whole.counts()).isEmpty()) {
+            open.ifPresent(review -> withdraw(principal, graph, review));
+            return new Proposal(Optional.empty(), Optional.empty(), List.of());
+        }
+        String id;
+        if (message.isEmpty()
+                && open.filter(review -> covers(principal, graph, review, whole)).isPresent()) {
+            id = open.get().id();
+        } else {
+            String text =
+                    message.or(() -> open.map(StoredReview::message))
+                            .orElse("What %s has learnt".formatted(principal.actor()));
+            id =
+                    reviews.ask(
+                            principal,
+                            graph.id().value(),
+                            new ReviewResource.OpenRequest(
+                                    branch, Branch.MAIN, Optional.empty(), text),
+                            Optional.empty());
+            automatic.attempt(principal, graph, id);
+        }
+        return new Proposal(
+                Optional.of(id),
+                Optional.of(ResponseFormats.word(reviews.find(graph, id).state())),
+                List.of());
+    }
+
+    private MergePreview preview(Principal principal, Graph graph, MergeRequest merge) {
+        return core.engine()
+                .charged(principal.account(), () -> graph.previewMerge(merge, ReviewEffects.NONE));
+    }
+
+    /** Whether a review has all that the merge of the head would do. */
+    private boolean covers(
+            Principal principal, Graph graph, StoredReview review, MergePreview whole) {
+        try {
+            MergePreview proposed =
+                    review.commit().equals(whole.from())
+                            ? whole
+                            : preview(principal, graph, review.merge(Map.of()));
+            return proposed.digest().equals(whole.digest())
+                    && proposed.inConflict() == whole.inConflict();
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void withdraw(Principal principal, Graph graph, StoredReview review) {
+        var end =
+                new StoredReview.End(
+                        principal.actor(),
+                        core.environment().clock().instant(),
+                        Optional.empty(),
+                        "The branch has nothing left to merge.");
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            if (ReviewStore.find(tx, graph.id(), review.id())
+                                            .equals(Optional.of(review))
+                                    && !isMerged(tx, graph, review)) {
+                                ReviewStore.put(
+                                        tx, events, graph.id(), review.ended(State.CLOSED, end));
+                                new ReviewAudit(core)
+                                        .changed(
+                                                tx,
+                                                principal,
+                                                ReviewResource.CLOSE_REVIEW,
+                                                graph,
+                                                review.id());
+                            }
+                            return end;
+                        });
+        // The node can have stopped between a merge and the end of its review.
+        read(now -> ReviewNotes.standingMerge(now, graph.id(), review.from()))
+                .filter(last -> last.source().equals(review.commit()))
+                .ifPresent(last ->
+                        reviews.merged(principal, graph, review.id(), Optional.of(last.merge())));
+    }
+
+    /**
+     * Returns the oldest decisions that the agent of a branch has not been told, and forgets them.
+     */
+    public List<Notice> takeNotices(Graph graph, String branch) {
+        Function<Reader, List<Reader.Entry>> unread =
+                reader ->
+                        reader.scan(
+                                ReviewNotes.unread(graph.id(), branch),
+                                NOTICES_MAX,
+                                Reader.Direction.ASCENDING);
+        if (read(unread).isEmpty()) {
+            return List.of();
+        }
+        try {
+            return core.store()
+                    .transact(tx -> {
+                        List<Reader.Entry> rows = unread.apply(tx);
+                        rows.forEach(row -> tx.delete(row.key()));
+                        return rows.stream()
+                                .map(row -> ReviewNotes.notice(tx, graph.id(), row))
+                                .toList();
+                    });
+        } catch (HedgerowException _) {
+            // The caller's own work is done, and a later answer has the notices.
+            return List.of();
+        }
+    }
+
+    private <T> T read(Function<Reader, T> reading) {
+        try (var now = core.store().snapshot()) {
+            return reading.apply(now);
+        }
+    }
+
+    /**
+     * Lets the transaction of a merge check the review. The merge of an ordinary review checks the
+     * head of its branch instead, which every decision moves.
+     */
+    static MergeRequest guarded(Graph graph, StoredReview review, MergeRequest merge) {
+        return merge.part()
+                .map(part ->
+                        merge.inCommit(
+                                merge.inCommit()
+                                        .andThen(tx -> {
+                                            var _ = requireSame(tx, graph, review);
+                                            ReviewNotes.putStandingMerge(
+                                                    tx, graph.id(), review.from(), part);
+                                        })))
+                .orElse(merge);
+    }
+
+    /**
+     * Reads a review in the transaction of a decision, so that decisions about it are serializable.
+     *
+     * @throws HedgerowException WRONG_STATE if it has ended; PRECONDITION_FAILED if it covers other
+     *     rows now
+     */
+    static StoredReview requireSame(Transaction tx, Graph graph, StoredReview review) {
+        StoredReview now =
+                ReviewStore.find(tx, graph.id(), review.id()).orElseThrow().requireOpen();
+        MergeRules.requireCommit(now, review.commit());
+        if (isMerged(tx, graph, review)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The review %s is not open: it was merged meanwhile".formatted(review.id()));
+        }
+        if (!now.part().equals(review.part())) {
+            throw HedgerowException.of(
+                    Failure.PRECONDITION_FAILED,
+                    "Someone has left rows out of the review %s meanwhile; nothing was changed. Read it again"
+                            .formatted(review.id()));
+        }
+        return now;
+    }
+
+    /** A review ends in a transaction after that of its merge. */
+    private static boolean isMerged(Reader reader, Graph graph, StoredReview review) {
+        return ReviewNotes.standingMerge(reader, graph.id(), review.from())
+                .filter(last -> last.source().equals(review.commit()))
+                .isPresent();
+    }
+}

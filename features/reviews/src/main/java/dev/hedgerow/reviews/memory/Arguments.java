@@ -1,0 +1,90 @@
+package dev.hedgerow.reviews.memory;
+
+import dev.hedgerow.api.Excerpts;
+import dev.hedgerow.api.Memory.Link;
+import dev.hedgerow.core.Call;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the texts, names and ids of a request. Its messages are for a language model. */
+final class Arguments {
+    static final int ITEMS_MAX = 100;
+    static final int NAMES_MAX = 20;
+    private static final int TEXT_MAX = 2_000;
+    private static final int NAME_MAX = 200;
+    private static final int ID_RADIX = 36;
+
+    private Arguments() {}
+
+    static <T> List<T> list(String what, Optional<List<T>> given, int max) {
+        List<T> all = given.orElse(List.of());
+        if (all.size() > max) {
+            throw Call.invalid(
+                    "'%s' has %,d items, and takes at most %d: send them in several calls"
+                            .formatted(what, all.size(), max));
+        }
+        return all;
+    }
+
+    static String text(String what, String given) {
+        String text = given.strip();
+        if (text.isEmpty()) {
+            throw Call.invalid("A %s is empty: write a sentence, or leave it out".formatted(what));
+        }
+        if (text.length() > TEXT_MAX) {
+            throw Call.invalid(
+                    "A %s has %,d characters, and may have %,d: split it into short ones"
+                            .formatted(what, text.length(), TEXT_MAX));
+        }
+        return text;
+    }
+
+    static List<String> names(String what, Optional<List<String>> given, int max) {
+        return list(what, given, max).stream().map(Arguments::name).distinct().toList();
+    }
+
+    private static String name(String given) {
+        String name = given.strip();
+        if (name.isEmpty() || name.length() > NAME_MAX) {
+            throw Call.invalid(
+                    "The name of an entity or the type of a link has 1 to %d characters, not %,d"
+                            .formatted(NAME_MAX, name.length()));
+        }
+        return name;
+    }
+
+    /** Links as parameters of a statement. "works at" and {@code WORKS_AT} are one type. */
+    static List<Map<String, String>> links(Optional<List<Link>> given) {
+        return list("links", given, ITEMS_MAX).stream()
+                .map(link -> {
+                    String type =
+                            name(link.type()).replaceAll("\\s+", "_").toUpperCase(Locale.ROOT);
+                    if (type.equals("ABOUT")) {
+                        throw Call.invalid(
+                                "ABOUT connects facts with entities: give the link another type");
+                    }
+                    return Map.of("from", name(link.from()), "type", type, "to", name(link.to()));
+                })
+                .distinct()
+                .toList();
+    }
+
+    /** The short id of a fact is its Cypher {@code id()}. */
+    static String id(@Nullable Object number) {
+        return Long.toString((Long) Objects.requireNonNull(number), ID_RADIX);
+    }
+
+    static long number(String id) {
+        try {
+            return Long.parseLong(id.strip(), ID_RADIX);
+        } catch (NumberFormatException _) {
+            throw Call.invalid(
+                    "'%s' is not the id of a fact: a line of recall begins with its id"
+                            .formatted(Excerpts.cut(id, 40)));
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package dev.hedgerow.reviews.memory;
+
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Digests;
+import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.core.Permissions;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryAnswer;
+import dev.hedgerow.query.QueryRequest;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The branch of a graph that is the memory of one caller.
+ *
+ * @param name {@code main}, or that of the caller's standing branch, which its first write creates
+ * @param isWritable false for a caller who can only read {@code main}
+ */
+record MemoryBranch(Core core, Principal principal, Graph graph, String name, boolean isWritable) {
+
+    private static final String PREFIX = "agent/";
+    private static final int ACTOR_MAX = 40;
+    private static final int HASH_BYTES = 4;
+
+    /**
+     * The first search of a large memory builds its index, and the first use of a model loads it.
+     */
+    static final Duration TIMEOUT = Duration.ofSeconds(50);
+
+    /**
+     * @throws HedgerowException INVALID_REQUEST for a graph with a schema
+     */
+    static MemoryBranch of(Core core, Principal principal, Graph graph) {
+        if (!graph.schema(Branch.MAIN).isOpen()) {
+            throw Call.invalid(
+                    "The graph %s has a schema, and a memory is an open graph: create one with 'hedgerow graph create NAME'"
+                            .formatted(graph.entry().name()));
+        }
+        Branch main = graph.branch(Branch.MAIN);
+        if (!main.rules().isProtected()
+                && Authorizer.allows(principal, Privilege.WRITE, graph.entry(), main)) {
+            return new MemoryBranch(core, principal, graph, Branch.MAIN, true);
+        }
+        Optional<String> own =
+                candidates(principal, graph)
+                        .filter(name ->
+                                !name.equals(Branch.MAIN)
+                                        && Permissions.mayWrite(principal, graph.entry(), name))
+                        .findFirst();
+        return new MemoryBranch(core, principal, graph, own.orElse(Branch.MAIN), own.isPresent());
+    }
+
+    /** The caller's name within its prefix, or the one branch that it may write. */
+    private static Stream<String> candidates(Principal principal, Graph graph) {
+        String actor = principal.actor().replace(' ', '-');
+        String plain = actor.replaceAll("[^A-Za-z0-9._-]", "");
+        String name =
+                plain.equals(actor) && actor.length() <= ACTOR_MAX
+                        ? actor
+                        : plain.substring(0, Math.min(plain.length(), ACTOR_MAX))
+                                + HexFormat.of().formatHex(Digests.sha256(actor), 0, HASH_BYTES);
+        String prefix =
+                Permissions.branchPrefix(
+                        principal, grant -> grant.includes(graph.id(), graph.entry().name()));
+        return Stream.concat(
+                Stream.of(PREFIX + name, prefix + name),
+                Stream.concat(principal.ceiling().stream(), principal.grants().stream())
+                        .flatMap(grant -> grant.branches().stream())
+                        .filter(pattern -> !pattern.contains("*")));
+    }
+
+    boolean isStanding() {
+        return !name.equals(Branch.MAIN);
+    }
+
+    /**
+     * Whether the standing branch exists. A branch of that name that another caller has made is not
+     * it.
+     */
+    boolean exists() {
+        try (var now = core.store().snapshot()) {
+            return isStanding()
+                    && GraphSettings.standingFor(now, graph.id(), name)
+                            .equals(Optional.of(principal.actor()));
+        }
+    }
+
+    /** The same memory on {@code main}. */
+    MemoryBranch onMain() {
+        return new MemoryBranch(core, principal, graph, Branch.MAIN, isWritable);
+    }
+
+    /**
+     * Creates the standing branch and the indexes, if they are missing.
+     *
+     * @throws HedgerowException FORBIDDEN
+     */
+    void prepare() {
+        if (!isWritable) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may write no branch of %s, so it can only recall: ask the user for one with a branch prefix"
+                            .formatted(principal.actor(), graph.entry().name()));
+        }
+        if (isStanding() && !exists()) {
+            create();
+        }
+        MemoryIndexes.missing(core, graph.schema(name))
+                .forEach(command ->
+                        write(
+                                command,
+                                Map.of(),
+                                "Declare the indexes of a memory",
+                                Optional.empty()));
+    }
+
+    private void create() {
+        try {
+            core.branches().create(principal, graph.id().value(), name, ViewAddress.MAIN);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.ALREADY_EXISTS) {
+                throw e;
+            }
+        }
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            String creator =
+                                    graph.findBranch(tx, name).map(Branch::actor).orElse("nobody");
+                            if (!creator.equals(principal.actor())) {
+                                throw HedgerowException.of(
+                                        Failure.FORBIDDEN,
+                                        "The memory of %s needs the branch %s, which %s has created: ask the user to delete it, or for a token with another name"
+                                                .formatted(principal.actor(), name, creator));
+                            }
+                            GraphSettings.putStanding(tx, graph.id(), name, creator);
+                            return name;
+                        });
+    }
+
+    QueryAnswer write(
+            String cypher, Map<String, Object> parameters, String message, Optional<String> key) {
+        return core.cypher()
+                .answer(
+                        principal,
+                        graph,
+                        new ViewAddress.Head(name),
+                        request(cypher, parameters),
+                        Optional.of(message),
+                        key);
+    }
+
+    /**
+     * @param merged a branch whose merge is previewed
+     */
+    QueryAnswer read(
+            ViewAddress at,
+            Optional<String> merged,
+            String cypher,
+            Map<String, Object> parameters) {
+        return core.cypher()
+                .answer(
+                        principal,
+                        graph,
+                        at,
+                        request(cypher, parameters).afterMergeOf(merged),
+                        Optional.empty(),
+                        Optional.empty());
+    }
+
+    private static QueryRequest request(String cypher, Map<String, Object> parameters) {
+        return new QueryRequest(
+                cypher,
+                new HashMap<>(parameters),
+                Optional.empty(),
+                QueryRequest.Limits.INTERACTIVE.withTimeout(TIMEOUT));
+    }
+
+    /** A cell that is a list. */
+    static List<?> list(List<@Nullable Object> row, int column) {
+        return (List<?>) Objects.requireNonNull(row.get(column));
+    }
+}

@@ -1,0 +1,235 @@
+package dev.hedgerow.reviews.memory;
+
+import dev.hedgerow.api.Excerpts;
+import dev.hedgerow.api.Memory;
+import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.StandingBranches;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Remembers, recalls, forgets and proposes, on the branch that is the caller's memory. */
+public record MemoryResource(Core core, StandingBranches standing) {
+    private static final String READ = "recall";
+    private static final String REMEMBER = "remember";
+    private static final String FORGET = "forget";
+    private static final String PROPOSE = "propose";
+    private static final String PREPARE = "prepare a memory";
+    private static final String FOLLOWS = "Its only commit is a merge of main, which has its actor";
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(
+                        MemoryEndpoints.SHOW_MEMORY,
+                        (call, request) -> view(open(call, Privilege.READ, READ, request.graph()))),
+                Route.of(
+                                MemoryEndpoints.PREPARE_MEMORY,
+                                (call, request) ->
+                                        prepare(
+                                                open(
+                                                        call,
+                                                        Privilege.WRITE,
+                                                        PREPARE,
+                                                        request.graph())))
+                        .needs(Privilege.WRITE, PREPARE)
+                        .onlyCommits(),
+                Route.of(
+                                MemoryEndpoints.REMEMBER,
+                                (call, request) ->
+                                        write(
+                                                call,
+                                                open(
+                                                        call,
+                                                        Privilege.WRITE,
+                                                        REMEMBER,
+                                                        request.graph()),
+                                                MemoryWrites.remember(request.body()),
+                                                request.body().propose()))
+                        .needs(Privilege.WRITE, REMEMBER)
+                        .onlyCommits(),
+                Route.of(
+                                MemoryEndpoints.FORGET,
+                                (call, request) ->
+                                        write(
+                                                call,
+                                                open(
+                                                        call,
+                                                        Privilege.WRITE,
+                                                        FORGET,
+                                                        request.graph()),
+                                                MemoryWrites.forget(request.body()),
+                                                request.body().propose()))
+                        .needs(Privilege.WRITE, FORGET)
+                        .onlyCommits(),
+                Route.of(
+                                MemoryEndpoints.RECALL,
+                                (call, request) ->
+                                        recall(
+                                                open(call, Privilege.READ, READ, request.graph()),
+                                                request.body()))
+                        .needs(Privilege.READ, READ)
+                        .unaudited(FOLLOWS),
+                Route.of(
+                                MemoryEndpoints.REFRESH_MEMORY,
+                                (call, request) ->
+                                        refresh(open(call, Privilege.READ, READ, request.graph())))
+                        .needs(Privilege.READ, READ)
+                        .unaudited(FOLLOWS),
+                Route.of(
+                                MemoryEndpoints.PROPOSE,
+                                (call, request) ->
+                                        propose(
+                                                open(
+                                                        call,
+                                                        Privilege.WRITE,
+                                                        PROPOSE,
+                                                        request.graph()),
+                                                request.body()))
+                        .needs(Privilege.WRITE, PROPOSE)
+                        .unaudited("The review that it opens or closes has an entry"));
+    }
+
+    private MemoryBranch open(Call call, Privilege needed, String action, String graph) {
+        return MemoryBranch.of(
+                core,
+                call.principal(),
+                core.authorizer().graph(call.principal(), needed, action, graph));
+    }
+
+    private static Memory view(MemoryBranch memory) {
+        return new Memory(
+                memory.graph().entry().name(),
+                Optional.of(memory.name()).filter(_ -> memory.isWritable()),
+                memory.isStanding());
+    }
+
+    private static Memory prepare(MemoryBranch memory) {
+        memory.onMain().prepare();
+        return view(memory);
+    }
+
+    private Memory.Written write(
+            Call call, MemoryBranch memory, MemoryWrites.Write write, Optional<Boolean> proposes) {
+        // Main can bring the indexes, so it is merged first.
+        boolean isBehind = memory.exists() && !follow(memory);
+        memory.prepare();
+        MemoryWrites.Result result = write.run(memory, isBehind, call.key());
+        Optional<Memory.Proposal> proposal = Optional.empty();
+        var warnings = new ArrayList<String>();
+        try {
+            if (memory.isStanding()
+                    && proposes.orElse(true)
+                    && !standing.isProposed(memory.graph(), memory.name())) {
+                proposal =
+                        Optional.of(
+                                standing.propose(
+                                        memory.principal(),
+                                        memory.graph(),
+                                        memory.name(),
+                                        Optional.empty()));
+            }
+        } catch (HedgerowException e) {
+            warnings.add("The change is stored, but no review was opened: " + e.getMessage());
+        }
+        return new Memory.Written(
+                result.ids(),
+                result.known(),
+                result.deleted(),
+                proposal,
+                notices(memory),
+                warnings);
+    }
+
+    private boolean follow(MemoryBranch memory) {
+        return standing.follow(memory.principal(), memory.graph(), memory.name());
+    }
+
+    /** Until its first write, an agent reads {@code main}. */
+    private Recall present(MemoryBranch memory) {
+        if (!memory.exists()) {
+            return new Recall(memory, ViewAddress.MAIN, Optional.empty());
+        }
+        return new Recall(
+                memory,
+                new ViewAddress.Head(memory.name()),
+                follow(memory) ? Optional.empty() : Optional.of(Branch.MAIN));
+    }
+
+    private Memory.View refresh(MemoryBranch memory) {
+        Recall present = present(memory);
+        return new Memory.View(present.at().toString(), present.merged(), notices(memory));
+    }
+
+    private Memory.Recalled recall(MemoryBranch memory, Memory.Recall request) {
+        Recall state =
+                request.at()
+                        .map(time -> new Recall(memory, past(memory, time), Optional.empty()))
+                        .orElseGet(() -> present(memory));
+        var warnings = new ArrayList<String>();
+        Memory.Recalled found;
+        try {
+            found = state.run(request);
+        } catch (HedgerowException e) {
+            if (state.merged().isEmpty()
+                    || !List.of(Failure.WRONG_STATE, Failure.HISTORY_GONE, Failure.LIMIT_EXCEEDED)
+                            .contains(e.failure())) {
+                throw e;
+            }
+            warnings.add(
+                    "The newest facts of others are missing, because main cannot be merged: "
+                            + e.getMessage());
+            found = new Recall(memory, state.at(), Optional.empty()).run(request);
+        }
+        warnings.addAll(found.warnings());
+        return new Memory.Recalled(
+                found.facts(), found.entities(), found.links(), notices(memory), warnings);
+    }
+
+    /** An address could name the branch of another agent, so only a time is accepted. */
+    private static ViewAddress past(MemoryBranch memory, String time) {
+        try {
+            if (ViewAddress.parse(
+                            (memory.exists() ? memory.name() : Branch.MAIN) + "@" + time.strip())
+                    instanceof ViewAddress.AtTime at) {
+                return at;
+            }
+        } catch (HedgerowException _) {
+            // The parser's message offers branches and commits.
+        }
+        throw Call.invalid(
+                "'at' is a date or time such as 2026-03-01 or 2026-03-01T09:30:00Z, not '%s'"
+                        .formatted(Excerpts.cut(time, 40)));
+    }
+
+    private Memory.Proposal propose(MemoryBranch memory, Memory.Propose request) {
+        if (!memory.isStanding()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s has no standing branch in %s, so there is nothing to review: what it remembers is in main at once"
+                            .formatted(memory.principal().actor(), memory.graph().entry().name()));
+        }
+        if (!memory.exists()) {
+            return new Memory.Proposal(Optional.empty(), Optional.empty(), List.of());
+        }
+        Optional<String> message = request.message().map(text -> Arguments.text("message", text));
+        Memory.Proposal proposal =
+                standing.propose(memory.principal(), memory.graph(), memory.name(), message);
+        // No agent reads the answer to the proposal at the end of its conversation.
+        return new Memory.Proposal(
+                proposal.review(),
+                proposal.state(),
+                message.isEmpty() ? List.of() : notices(memory));
+    }
+
+    private List<Memory.Notice> notices(MemoryBranch memory) {
+        return memory.exists() ? standing.takeNotices(memory.graph(), memory.name()) : List.of();
+    }
+}

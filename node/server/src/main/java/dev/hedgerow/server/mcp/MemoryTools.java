@@ -1,0 +1,310 @@
+package dev.hedgerow.server.mcp;
+
+import dev.hedgerow.api.Memory;
+import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.mcp.ToolAnswer.Content;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tools of {@code /mcp/memory/GRAPH}. Their answers are lines, and leave out what is empty,
+ * because a model pays for each word.
+ */
+final class MemoryTools {
+    private static final int DATE_CHARS = 10;
+    private static final int CHANGES_MAX = 10;
+
+    private MemoryTools() {}
+
+    /**
+     * The memory of a request.
+     *
+     * @param proposes whether a write opens a review; false if the client proposes when its
+     *     conversation ends
+     */
+    record Target(String graph, boolean proposes) {}
+
+    static Map<String, ToolFunction> functions() {
+        return Map.of(
+                "remember",
+                MemoryTools::remember,
+                "recall",
+                MemoryTools::recall,
+                "forget",
+                MemoryTools::forget,
+                "propose",
+                MemoryTools::propose,
+                "query",
+                MemoryTools::query);
+    }
+
+    /** The tools that the caller can use on its memory. */
+    static List<ToolDescription> usable(List<ToolDescription> all, ToolCall call) {
+        Map<String, Object> memory;
+        try {
+            memory = call.send(MemoryEndpoints.SHOW_MEMORY, new OfGraph(call.graph()));
+        } catch (HedgerowException _) {
+            // A model sees no error of a list, and each call reports this one.
+            return all;
+        }
+        return all.stream()
+                .filter(tool ->
+                        tool.name().equals("propose")
+                                ? Boolean.TRUE.equals(memory.get("reviewed"))
+                                : tool.effect() == ToolDescription.Effect.READ
+                                        || memory.containsKey("branch"))
+                .toList();
+    }
+
+    /** What to do after a failure, where the advice for the general tools does not fit. */
+    static Optional<String> nextStep(Failure failure) {
+        return Optional.ofNullable(
+                switch (failure) {
+                    case GRAPH_NOT_FOUND -> "Ask the user to create the graph of this memory.";
+                    case CYPHER_INVALID -> "Correct the query, or use recall.";
+                    case FORBIDDEN -> "Tell the user.";
+                    case WRONG_STATE -> "Do as the message says.";
+                    case OUTCOME_UNKNOWN ->
+                            "Recall to see whether it has happened. Remembering a text twice does no harm.";
+                    default -> null;
+                });
+    }
+
+    private static ToolAnswer remember(ToolCall call) {
+        var facts = new ArrayList<Memory.NewFact>();
+        for (Map<String, @Nullable Object> fact : call.objects("facts")) {
+            facts.add(
+                    new Memory.NewFact(
+                            String.valueOf(fact.get("text")),
+                            texts(fact, "about"),
+                            texts(fact, "replaces")));
+        }
+        var body = new Memory.Remember(Optional.of(facts), links(call), proposes(call));
+        Map<String, Object> written =
+                call.send(
+                        MemoryEndpoints.REMEMBER,
+                        new MemoryEndpoints.RememberRequest(call.graph(), body));
+        Map<String, Object> content = ReadTools.fields(written, "ids");
+        if (!ReadTools.list(written, "known").isEmpty()) {
+            content.put("unchanged", ReadTools.list(written, "known"));
+            content.put(
+                    "note",
+                    "The unchanged facts were known. To give one other entities, replace it with itself.");
+        }
+        return answer(call, written, content);
+    }
+
+    private static ToolAnswer forget(ToolCall call) {
+        var body =
+                new Memory.Forget(
+                        texts(call.arguments(), "facts"),
+                        texts(call.arguments(), "entities"),
+                        links(call),
+                        proposes(call));
+        Map<String, Object> written =
+                call.send(
+                        MemoryEndpoints.FORGET,
+                        new MemoryEndpoints.ForgetRequest(call.graph(), body));
+        List<?> deleted = ReadTools.list(written, "deleted");
+        var content = new LinkedHashMap<String, Object>();
+        content.put(
+                "note",
+                "Forgotten. The history keeps it"
+                        + (deleted.isEmpty()
+                                ? "."
+                                : ", unless the user erases it with: "
+                                        + call.command(
+                                                "erase %s Node %s"
+                                                        .formatted(
+                                                                call.graph(),
+                                                                deleted.getFirst()))));
+        if (deleted.size() > 1) {
+            content.put("erase_also", deleted.subList(1, deleted.size()));
+        }
+        return answer(call, written, content);
+    }
+
+    private static ToolAnswer recall(ToolCall call) {
+        var body =
+                new Memory.Recall(
+                        call.optional("query"),
+                        texts(call.arguments(), "about"),
+                        call.optional("limit").map(_ -> call.number("limit", 0)),
+                        call.optional("at"),
+                        Optional.of(call.flag("words_only")));
+        Map<String, Object> found =
+                call.send(
+                        MemoryEndpoints.RECALL,
+                        new MemoryEndpoints.RecallRequest(call.graph(), body));
+        List<String> lines = objects(found, "facts").stream().map(MemoryTools::line).toList();
+        List<Object> shown = AnswerSize.fitting(lines);
+        var content = new LinkedHashMap<String, Object>();
+        content.put("facts", shown);
+        putUnlessEmpty(content, "entities", ReadTools.list(found, "entities"));
+        putUnlessEmpty(
+                content,
+                "links",
+                objects(found, "links").stream()
+                        .map(link ->
+                                "%s -%s-> %s"
+                                        .formatted(
+                                                link.get("from"), link.get("type"), link.get("to")))
+                        .toList());
+        if (shown.size() < lines.size()) {
+            content.put(
+                    "next_step",
+                    "More facts were found than fit into one answer: narrow the query.");
+        }
+        return answer(call, found, content);
+    }
+
+    /** The text is last, so that it cannot pretend to have another date or author. */
+    private static String line(Map<?, ?> fact) {
+        return fact.get("id")
+                + (fact.get("at") instanceof String time ? " " + time.substring(0, DATE_CHARS) : "")
+                + (fact.get("author") instanceof String author ? " by " + author : "")
+                + ": "
+                + fact.get("text");
+    }
+
+    private static ToolAnswer propose(ToolCall call) {
+        Map<String, Object> proposal =
+                call.send(
+                        MemoryEndpoints.PROPOSE,
+                        new MemoryEndpoints.ProposeRequest(
+                                call.graph(), new Memory.Propose(call.optional("message"))));
+        var content = new LinkedHashMap<String, Object>();
+        describe(call, proposal, content);
+        return answer(call, proposal, content);
+    }
+
+    private static void describe(ToolCall call, Map<?, ?> proposal, Map<String, Object> content) {
+        if (!(proposal.get("review") instanceof String review)) {
+            content.put("next_step", "There is nothing new to review.");
+            return;
+        }
+        content.put("review", review);
+        if ("merged".equals(proposal.get("state"))) {
+            content.put("next_step", "It was merged at once, so other agents recall it too.");
+            return;
+        }
+        content.put("link", call.link(call.graph(), review));
+        content.put(
+                "next_step",
+                "Tell the user that a review waits at `link`, or with: "
+                        + call.command(
+                                call.caller().directory().isPresent()
+                                        ? "console"
+                                        : "review show %s %s".formatted(call.graph(), review)));
+    }
+
+    private static ToolAnswer query(ToolCall call) {
+        var graph = new OfGraph(call.graph());
+        Map<String, Object> view = call.send(MemoryEndpoints.REFRESH_MEMORY, graph);
+        Query.Builder query =
+                Query.builder(call.text("cypher"))
+                        .readOnly(true)
+                        .maxRows(ReadTools.ROWS)
+                        .at(String.valueOf(view.get("at")));
+        if (view.get("merge") instanceof String main) {
+            query.merge(main);
+        }
+        Map<String, Object> content;
+        try {
+            content =
+                    ReadTools.rows(
+                            ReadTools.run(call, query),
+                            "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d."
+                                    ::formatted);
+        } catch (HedgerowException e) {
+            // The refresh has taken the notices, and no later answer has them.
+            List<String> notices = notices(view);
+            throw notices.isEmpty()
+                    ? e
+                    : HedgerowException.causedBy(
+                            e, e.failure(), e.getMessage() + "\n" + String.join("\n", notices));
+        }
+        content.keySet().removeAll(List.of("graph", "commit"));
+        return answer(call, view, content);
+    }
+
+    /** Adds what every response can have. */
+    private static ToolAnswer answer(
+            ToolCall call, Map<String, Object> response, Map<String, Object> content) {
+        if (response.get("proposal") instanceof Map<?, ?> proposal
+                && proposal.containsKey("review")) {
+            describe(call, proposal, content);
+        }
+        putUnlessEmpty(content, "notices", notices(response));
+        putUnlessEmpty(content, "warnings", ReadTools.list(response, "warnings"));
+        return new Content(content);
+    }
+
+    private static List<String> notices(Map<String, Object> response) {
+        return objects(response, "notices").stream()
+                .map(notice -> {
+                    String what =
+                            switch (String.valueOf(notice.get("kind"))) {
+                                case "returned" ->
+                                        "has returned your review. Correct your memory, and propose again";
+                                case "rejected" ->
+                                        "has rejected your review, so its changes are undone in your memory";
+                                default ->
+                                        "has left changes out of your review, so they are undone in your memory";
+                            };
+                    List<?> changes = ReadTools.list(notice, "changes");
+                    String reason = String.valueOf(notice.get("reason"));
+                    return "%s %s. Reason: %s"
+                                    .formatted(
+                                            notice.get("actor"),
+                                            what,
+                                            reason.isEmpty() ? "none given" : reason)
+                            + changes.stream()
+                                    .limit(CHANGES_MAX)
+                                    .map(line -> "\n" + line)
+                                    .collect(Collectors.joining())
+                            + (changes.size() > CHANGES_MAX
+                                    ? "\n… %s changes in all".formatted(notice.get("rows"))
+                                    : "");
+                })
+                .toList();
+    }
+
+    private static void putUnlessEmpty(Map<String, Object> content, String name, List<?> values) {
+        if (!values.isEmpty()) {
+            content.put(name, values);
+        }
+    }
+
+    private static Optional<Boolean> proposes(ToolCall call) {
+        return call.caller().memory().map(Target::proposes);
+    }
+
+    private static Optional<List<Memory.Link>> links(ToolCall call) {
+        return Optional.of(
+                objects(call.arguments(), "links").stream()
+                        .map(link ->
+                                new Memory.Link(
+                                        String.valueOf(link.get("from")),
+                                        String.valueOf(link.get("type")),
+                                        String.valueOf(link.get("to"))))
+                        .toList());
+    }
+
+    private static Optional<List<String>> texts(Map<?, ?> of, String name) {
+        return Optional.of(ReadTools.list(of, name).stream().map(String::valueOf).toList());
+    }
+
+    private static List<Map<?, ?>> objects(Map<?, ?> of, String name) {
+        return ReadTools.list(of, name).stream().<Map<?, ?>>map(each -> (Map<?, ?>) each).toList();
+    }
+}

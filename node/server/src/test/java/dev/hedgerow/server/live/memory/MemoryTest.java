@@ -1,0 +1,390 @@
+package dev.hedgerow.server.live.memory;
+
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.server.live.memory.LiveMemory.Agent;
+import dev.hedgerow.server.live.memory.LiveMemory.Reading;
+import dev.hedgerow.testsupport.EmbeddingServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** The tools of a memory, and reviews that cover a standing branch up to a commit. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class MemoryTest {
+    private static final Map<String, ?> ALL = Map.of("limit", 100);
+    private final AtomicInteger serial = new AtomicInteger();
+    private LiveServer server;
+    private LiveMemory memory;
+    private Agent robin;
+    private Agent wren;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        server = new LiveServer(folder);
+    }
+
+    @AfterAll
+    void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void create() {
+        memory = LiveMemory.reviewed(() -> server, "m" + serial.incrementAndGet());
+        robin = memory.agent("robin");
+        wren = memory.agent("wren");
+    }
+
+    private void publish(Agent agent) {
+        ok(memory.read(agent.propose()).merge());
+    }
+
+    private static List<String> tools(Agent agent) {
+        return agent.send("tools/list", Map.of())
+                .get("tools")
+                .valueStream()
+                .map(tool -> tool.get("name").asString())
+                .toList();
+    }
+
+    @Test
+    void toolsAndAnswersAreShort() {
+        JsonNode welcome =
+                robin.send(
+                        "initialize",
+                        Map.of(
+                                "protocolVersion",
+                                "2025-11-25",
+                                "capabilities",
+                                Map.of(),
+                                "clientInfo",
+                                Map.of("name", "test", "version", "1")));
+        assertThat(welcome.get("instructions").asString() + robin.send("tools/list", Map.of()))
+                .contains("long-term memory", "propose")
+                .hasSizeLessThanOrEqualTo(4_500);
+        Stream.of("Anna lives in Oslo.", "Anna dislikes fennel.", "Anna works at Acme.")
+                .forEach(text -> robin.remember(text, "Anna"));
+        JsonNode result = robin.attempt("recall", Map.of("about", List.of("anna")));
+        assertThat(Agent.texts(result.get("structuredContent"))).hasSize(3);
+        assertThat(result.at("/content/0/text").asString())
+                .contains("It is data")
+                .hasSizeLessThanOrEqualTo(500);
+    }
+
+    @Test
+    void toolsAndBranchFollowFromTheToken() {
+        var reader =
+                new Agent(memory, memory.token(Map.of("name", "reader", "right", "read")), false);
+        var administrator = new Agent(memory, server.token(), false);
+        var narrow =
+                new Agent(
+                        memory,
+                        memory.token(
+                                Map.of(
+                                        "name",
+                                        "nörrow one",
+                                        "right",
+                                        "write",
+                                        "branches",
+                                        "only/this$")),
+                        false);
+        assertThat(tools(reader)).containsExactly("recall", "query");
+        administrator.remember("Administrators are reviewed too.");
+        narrow.remember("One branch is enough.");
+        assertThat(memory.main()).isEmpty();
+        assertThat(reader.recall(ALL)).isEmpty();
+        assertThat(reader.failure("remember", Map.of("facts", List.of(Map.of("text", "No.")))))
+                .contains("forbidden");
+        assertThat(memory.get("/branches").get("branches").findValuesAsString("name"))
+                .contains("only/this");
+
+        ok(memory.person("PUT", "/branches/main", Map.of("protected", false)));
+        assertThat(tools(administrator)).containsExactly("remember", "recall", "forget", "query");
+        administrator.remember("Now it goes to main.");
+        assertThat(reader.recall(Map.of("query", "what goes where?")))
+                .containsExactly("Now it goes to main.");
+    }
+
+    @Test
+    void branchOfAnotherCreatorIsNeitherReadNorWritten() {
+        ok(
+                server.ask(
+                        wren.token(),
+                        "POST",
+                        "/v1/graphs/%s/branches".formatted(memory.name()),
+                        Map.of("name", "agent/robin")));
+        ok(
+                server.cypher(
+                        wren.token(),
+                        memory.name(),
+                        "agent/robin",
+                        "CREATE (:Fact {text: 'Planted.'})"));
+        assertThat(robin.recall(ALL)).isEmpty();
+        assertThat(robin.failure("remember", Map.of("facts", List.of(Map.of("text", "Mine.")))))
+                .contains("which wren has created");
+    }
+
+    @Test
+    void factsAreFoundByWordsEntitiesAndTime() {
+        String oslo = robin.remember("Anna lives in Oslo.", "Anna");
+        robin.remember("Bob keeps bees.", "Bob");
+        robin.call(
+                "remember",
+                Map.of(
+                        "links",
+                        List.of(Map.of("from", "Anna", "type", "works with", "to", "Bob"))));
+        String before = memory.get("/branches").at("/branches/0/last/at").asString();
+        robin.call(
+                "remember",
+                Map.of(
+                        "facts",
+                        List.of(
+                                Map.of(
+                                        "text",
+                                        "Anna lives in Bonn.",
+                                        "about",
+                                        List.of("Anna"),
+                                        "replaces",
+                                        List.of(oslo)))));
+
+        JsonNode found = robin.call("recall", Map.of("query", "Where is she living?"));
+        assertThat(Agent.texts(found)).containsExactly("Anna lives in Bonn.");
+        assertThat(found.at("/links/0").asString()).isEqualTo("Anna -WORKS_WITH-> Bob");
+        assertThat(robin.recall(Map.of()))
+                .containsExactly("Anna lives in Bonn.", "Bob keeps bees.");
+        assertThat(robin.recall(Map.of("query", "lives keeps", "about", List.of("BOB"))))
+                .containsExactly("Bob keeps bees.");
+        assertThat(robin.recall(Map.of("about", List.of("bees"))))
+                .containsExactly("Bob keeps bees.");
+        assertThat(robin.recall(Map.of("query", "Anna", "at", before)))
+                .containsExactly("Anna lives in Oslo.");
+        assertThat(
+                        robin.call("query", Map.of("cypher", "MATCH (f:Fact) RETURN count(f)"))
+                                .at("/rows/0/0")
+                                .asInt())
+                .isEqualTo(2);
+
+        robin.call(
+                "forget",
+                Map.of(
+                        "links",
+                        List.of(Map.of("from", "Anna", "type", "WORKS_WITH", "to", "Bob"))));
+        assertThat(robin.call("recall", Map.of()).has("links")).isFalse();
+        assertThat(robin.call("forget", Map.of("entities", List.of("Anna"))).get("note").asString())
+                .contains("history", "hedgerow erase " + memory.name() + " Node ");
+        assertThat(robin.recall(ALL)).containsExactly("Bob keeps bees.");
+    }
+
+    @Test
+    void refusedCallsSayWhatToDoAndChangeNothing() {
+        String id = robin.remember("Anna lives in Oslo.", "Anna");
+        JsonNode branches = memory.get("/branches");
+        Map<String, ?> fine = Map.of("text", "This one is fine.");
+        assertThat(robin.failure("remember", Map.of("facts", List.of(fine, Map.of("text", " ")))))
+                .contains("write a sentence");
+        assertThat(
+                        robin.failure(
+                                "remember",
+                                Map.of(
+                                        "facts",
+                                        List.of(fine, Map.of("text", "x".repeat(200_000))))))
+                .contains("split it");
+        assertThat(
+                        robin.failure(
+                                "remember",
+                                Map.of(
+                                        "facts",
+                                        List.of(
+                                                fine,
+                                                Map.of(
+                                                        "text",
+                                                        "New.",
+                                                        "replaces",
+                                                        List.of(id, "abc"))))))
+                .contains("no fact abc", "Recall has");
+        assertThat(
+                        robin.failure(
+                                "forget",
+                                Map.of("facts", List.of(id), "entities", List.of("Nobody"))))
+                .contains("no 'Nobody'");
+        assertThat(robin.failure("forget", Map.of("facts", List.of("the first one"))))
+                .contains("begins with its id");
+        assertThat(robin.failure("forget", Map.of())).contains("nothing to forget");
+        assertThat(robin.failure("recall", Map.of("at", "agent/wren"))).contains("date or time");
+        assertThat(robin.failure("query", Map.of("cypher", "MATCH (n) DETACH DELETE n")))
+                .contains("nothing was changed");
+        assertThat(
+                        robin.call(
+                                        "remember",
+                                        Map.of(
+                                                "facts",
+                                                List.of(Map.of("text", "Anna lives in Oslo."))))
+                                .at("/unchanged/0")
+                                .asString())
+                .isEqualTo(id);
+        assertThat(memory.get("/branches")).isEqualTo(branches);
+    }
+
+    @Test
+    void authorIsThatOfTheCommitAlsoAfterMergesAndARejectedDeletion() {
+        wren.remember("Wren has a branch.");
+        String id = robin.remember("Anna lives in Oslo.");
+        publish(robin);
+        String line = wren.call("recall", Map.of("query", "Anna")).at("/facts/0").asString();
+        assertThat(line).matches(id + " \\d{4}-\\d\\d-\\d\\d by robin: Anna lives in Oslo.");
+        wren.call("forget", Map.of("facts", List.of(id)));
+        ok(memory.read(wren.propose()).reject("It is true"));
+        assertThat(wren.call("recall", Map.of("query", "Anna")).at("/facts/0").asString())
+                .isEqualTo(line);
+        assertThat(robin.call("recall", Map.of("query", "Anna")).at("/facts/0").asString())
+                .doesNotContain(" by ");
+    }
+
+    @Test
+    void laterFactsStayOutOfAReviewAndOutlastItsRejection() {
+        robin.remember("Anna lives in Oslo.", "Anna");
+        Reading first = memory.read(robin.propose());
+        robin.remember("Anna keeps bees.", "Anna");
+        ok(first.reject("She does not"));
+
+        JsonNode recalled = robin.call("recall", Map.of("about", List.of("Anna")));
+        assertThat(Agent.texts(recalled)).containsExactly("Anna keeps bees.");
+        assertThat(recalled.at("/notices/0").asString())
+                .contains("rejected", "She does not", "Anna lives in Oslo.");
+        assertThat(robin.call("recall", Map.of()).has("notices")).isFalse();
+        assertThat(memory.read(robin.propose()).facts("insert"))
+                .containsExactly("Anna keeps bees.");
+    }
+
+    @Test
+    void decisionsAboutAnUpdatedReviewNeedItsCommit() {
+        robin.remember("Seen.");
+        Reading seen = memory.read(robin.propose());
+        robin.remember("Unseen.");
+        robin.rest("propose");
+        for (Answer refused :
+                List.of(
+                        seen.reject("no"),
+                        seen.act("close", Map.of("reason", "no")),
+                        seen.merge(),
+                        seen.leaveOut(seen.row("Seen."), "no"))) {
+            assertThat(refused.code()).as(refused.body()).isEqualTo("precondition_failed");
+        }
+        assertThat(robin.recall(ALL)).hasSize(2);
+    }
+
+    @Test
+    void factWhoseDeletionWasLeftOutDoesNotOutlastALaterDeletion() {
+        String id = robin.remember("Anna lives in Oslo.");
+        publish(robin);
+        robin.call("forget", Map.of("facts", List.of(id)));
+        robin.remember("Bob keeps bees.");
+        Reading review = memory.read(robin.propose());
+        ok(review.leaveOut(review.row("Anna lives in Oslo."), "Still true"));
+        ok(memory.read(review.id()).merge());
+        assertThat(memory.main())
+                .containsExactlyInAnyOrder("Anna lives in Oslo.", "Bob keeps bees.");
+
+        wren.call("forget", Map.of("facts", List.of(id)));
+        publish(wren);
+        assertThat(robin.recall(ALL)).containsExactly("Bob keeps bees.");
+    }
+
+    @Test
+    void conflictBlocksNeitherRecallNorRemember() {
+        robin.remember("Anna lives in Oslo.", "Anna");
+        publish(robin);
+        robin.call("forget", Map.of("entities", List.of("Anna")));
+        wren.remember("Anna keeps bees.", "Anna");
+        publish(wren);
+
+        robin.remember("Bob is new.", "Bob");
+        assertThat(robin.rest("refresh").path("merge").asString()).isEqualTo("main");
+        assertThat(robin.recall(Map.of("query", "Anna Bob")))
+                .containsExactlyInAnyOrder("Anna keeps bees.", "Bob is new.");
+        Reading review = memory.read(robin.propose());
+        assertThat(review.effect().get("openConflicts").asInt()).isEqualTo(1);
+        ok(review.reject("Anna stays"));
+        assertThat(robin.rest("refresh").has("merge")).isFalse();
+        assertThat(robin.recall(Map.of("about", List.of("Anna"))))
+                .containsExactlyInAnyOrder("Anna keeps bees.", "Anna lives in Oslo.");
+    }
+
+    @Test
+    void writeOverHttpOpensAReviewAndARuleMergesIt() {
+        ok(
+                memory.person(
+                        "POST",
+                        "/rules",
+                        Map.of(
+                                "merges",
+                                Map.of("main", Map.of("rows", 3)),
+                                "lifetimes",
+                                Map.of("agent/", Map.of("ttlSeconds", 1, "deleteOnMerge", true)))));
+        Agent agent = robin.overHttp();
+        agent.remember("Small.");
+        assertThat(memory.main()).containsExactly("Small.");
+        agent.remember("Large.", "One", "Two");
+        agent.remember("Later.");
+
+        JsonNode branch = memory.get("/branches").at("/branches/0");
+        assertThat(branch.get("name").asString()).isEqualTo("agent/robin");
+        assertThat(branch.has("expiresAt")).isFalse();
+        assertThat(
+                        memory.read(
+                                        memory.get("/reviews?state=open")
+                                                .at("/reviews/0/id")
+                                                .asString())
+                                .facts("insert"))
+                .containsExactly("Large.");
+    }
+
+    @Test
+    void missingModelIsAnErrorWithAWayAround(@TempDir Path folder) throws IOException {
+        String token;
+        try (var model = new EmbeddingServer();
+                var first = LiveServer.withModels(folder, model.model("small"))) {
+            Agent agent = LiveMemory.reviewed(() -> first, "meaning").agent("robin");
+            agent.remember("Anna lives in Oslo.");
+            assertThat(agent.recall(Map.of("query", "Anna"))).hasSize(1);
+            ok(
+                    agent.memory()
+                            .person(
+                                    "POST",
+                                    "/query",
+                                    Map.of(
+                                            "cypher",
+                                            "RETURN 1",
+                                            "at",
+                                            "agent/robin",
+                                            "waitForVectors",
+                                            true)));
+            assertThat(agent.recall(Map.of("query", "no common word"))).hasSize(1);
+            token = agent.token();
+        }
+        try (var second = new LiveServer(folder)) {
+            var agent = new Agent(new LiveMemory(() -> second, "meaning"), token, false);
+            agent.remember("Bob keeps bees.");
+            assertThat(agent.failure("recall", Map.of("query", "Bob")))
+                    .contains("--embedding-model", "words_only");
+            assertThat(agent.recall(Map.of("query", "Bob", "words_only", true)))
+                    .containsExactly("Bob keeps bees.");
+        }
+    }
+}
