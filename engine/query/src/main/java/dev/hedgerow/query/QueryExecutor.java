@@ -274,7 +274,8 @@ final class QueryExecutor {
         return versions.get(call.graph(), at, call.deadline(), call.account());
     }
 
-    private GraphVersion merged(Call call, String from) {
+    private GraphVersion merged(Call call, QueryRequest.Merged source) {
+        String from = source.branch();
         if (call.at() instanceof ViewAddress.Head(String into)) {
             var merge = MergeRequest.of(from, into, "");
             MergedVersion merged =
@@ -285,7 +286,7 @@ final class QueryExecutor {
                                                     versions.merged(
                                                             call.graph(), merge, call.deadline())));
             long conflicts = merged.preview().inConflict();
-            if (conflicts > 0) {
+            if (conflicts > 0 && !source.keepsOurs()) {
                 throw HedgerowException.of(
                         Failure.MERGE_CONFLICT,
                         "The merge of '%s' into '%s' has %d conflicts. Resolve them first."

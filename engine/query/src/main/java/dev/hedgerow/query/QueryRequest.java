@@ -26,7 +26,7 @@ public record QueryRequest(
         Map<String, @Nullable Object> parameters,
         Optional<CommitTimestamp> minCommit,
         Limits limits,
-        Optional<String> merged,
+        Optional<Merged> merged,
         Optional<String> id,
         String owner,
         Dbms dbms) {
@@ -37,7 +37,7 @@ public record QueryRequest(
             Map<String, @Nullable Object> parameters,
             Optional<CommitTimestamp> minCommit,
             Limits limits,
-            Optional<String> merged,
+            Optional<Merged> merged,
             Optional<String> id,
             String owner,
             Dbms dbms) {
@@ -85,10 +85,22 @@ public record QueryRequest(
                 text, language, parameters, minCommit, limits, merged, name, owner, dbms);
     }
 
+    /**
+     * The branch whose merge a query previews.
+     *
+     * @param keepsOurs whether conflicts keep the values of the queried branch, and do not fail the
+     *     query
+     */
+    public record Merged(String branch, boolean keepsOurs) {}
+
     /** Returns this request for the state after a previewed merge of another branch. */
     public QueryRequest afterMergeOf(Optional<String> branch) {
+        return afterMerge(branch.map(name -> new Merged(name, false)));
+    }
+
+    public QueryRequest afterMerge(Optional<Merged> merge) {
         return new QueryRequest(
-                text, language, parameters, minCommit, limits, branch, id, owner, dbms);
+                text, language, parameters, minCommit, limits, merge, id, owner, dbms);
     }
 
     /** Returns this request with the token whose share of memory and CPU it uses. */

@@ -105,14 +105,13 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             List<Notice> notices,
             List<String> warnings) {}
 
-    /**
-     * The fields of a query that reads the caller's memory.
-     *
-     * @param merge {@code main}, while a conflict keeps it from being merged into the standing
-     *     branch
-     */
-    @SchemaName("MemoryView")
-    public record View(String at, Optional<String> merge, List<Notice> notices) {}
+    /** A query of a memory. */
+    @SchemaName("MemoryQuery")
+    public record Read(@Constraint(max = 65_536) String cypher) {}
+
+    /** The result of a query of a memory. */
+    @SchemaName("MemoryRows")
+    public record Rows(QueryResult result, List<Notice> notices, List<String> warnings) {}
 
     /**
      * A request for a review.

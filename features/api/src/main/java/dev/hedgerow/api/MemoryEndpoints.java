@@ -44,12 +44,17 @@ public interface MemoryEndpoints {
     record RecallRequest(String graph, Memory.Recall body) {}
 
     /**
-     * Merges {@code main} into the caller's standing branch, and says what a query has to read to
-     * see what a recall sees.
+     * Runs a Cypher query that only reads, on the state that a recall sees. It returns at most 100
+     * rows.
      */
-    Endpoint<OfGraph, Memory.View> REFRESH_MEMORY =
-            Endpoint.post("/v1/graphs/{graph}/memory/refresh", OfGraph.class, Memory.View.class)
+    Endpoint<QueryMemoryRequest, Memory.Rows> QUERY_MEMORY =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/memory/query",
+                            QueryMemoryRequest.class,
+                            Memory.Rows.class)
                     .withoutKey();
+
+    record QueryMemoryRequest(String graph, Memory.Read body) {}
 
     /**
      * Opens or updates the review of the caller's standing branch, if the branch has anything new.

@@ -8,6 +8,7 @@ import dev.hedgerow.api.QueryEndpoints.CheckQueryRequest;
 import dev.hedgerow.api.QueryEndpoints.OfQuery;
 import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
 import dev.hedgerow.api.QueryEndpoints.SlowQueriesRequest;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.cypher.ValueSizes;
@@ -237,6 +238,17 @@ public final class CypherResource {
         }
     }
 
+    /** An answer as the response of a query has it. */
+    public QueryResult result(Graph graph, ViewAddress at, QueryAnswer answer) {
+        return new QueryViews(
+                        graph.entry().name(),
+                        at.toString(),
+                        staleness.of(graph, at, answer.commit()),
+                        CellViews.Form.of(ValueForm.PLAIN),
+                        answer::milliseconds)
+                .result(answer);
+    }
+
     private Graph open(Principal principal, String graph) {
         return authorizer.graph(principal, Privilege.READ, QUERY, graph);
     }
@@ -248,7 +260,8 @@ public final class CypherResource {
         query.merged()
                 .ifPresent(from ->
                         engine.queries()
-                                .awaitVectors(graph, new ViewAddress.Head(from), timeout, true));
+                                .awaitVectors(
+                                        graph, new ViewAddress.Head(from.branch()), timeout, true));
     }
 
     /** A later commit does not contain one that a restore has dropped. */

@@ -166,19 +166,36 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
     }
 
     /**
-     * @param merged a branch whose merge is previewed
+     * @param merged a branch whose merge is previewed, with the side of {@code at} in conflicts
      */
     QueryAnswer read(
             ViewAddress at,
             Optional<String> merged,
             String cypher,
             Map<String, Object> parameters) {
+        return read(at, merged, request(cypher, parameters));
+    }
+
+    /** Runs a query that the caller has written. */
+    QueryAnswer query(ViewAddress at, Optional<String> merged, String cypher) {
+        return read(
+                at,
+                merged,
+                new QueryRequest(
+                        cypher,
+                        Map.of(),
+                        Optional.empty(),
+                        QueryRequest.Limits.INTERACTIVE.withMaxRows(Arguments.ITEMS_MAX)));
+    }
+
+    private QueryAnswer read(ViewAddress at, Optional<String> merged, QueryRequest request) {
         return core.cypher()
                 .answer(
                         principal,
                         graph,
                         at,
-                        request(cypher, parameters).afterMergeOf(merged),
+                        request.afterMerge(
+                                merged.map(branch -> new QueryRequest.Merged(branch, true))),
                         Optional.empty(),
                         Optional.empty());
     }

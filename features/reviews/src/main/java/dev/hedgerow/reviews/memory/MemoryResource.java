@@ -3,6 +3,7 @@ package dev.hedgerow.reviews.memory;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Privilege;
@@ -15,6 +16,7 @@ import dev.hedgerow.reviews.StandingBranches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Remembers, recalls, forgets and proposes, on the branch that is the caller's memory. */
 public record MemoryResource(Core core, StandingBranches standing) {
@@ -78,9 +80,11 @@ public record MemoryResource(Core core, StandingBranches standing) {
                         .needs(Privilege.READ, READ)
                         .unaudited(FOLLOWS),
                 Route.of(
-                                MemoryEndpoints.REFRESH_MEMORY,
+                                MemoryEndpoints.QUERY_MEMORY,
                                 (call, request) ->
-                                        refresh(open(call, Privilege.READ, READ, request.graph())))
+                                        query(
+                                                open(call, Privilege.READ, READ, request.graph()),
+                                                request.body().cypher()))
                         .needs(Privilege.READ, READ)
                         .unaudited(FOLLOWS),
                 Route.of(
@@ -152,42 +156,56 @@ public record MemoryResource(Core core, StandingBranches standing) {
         return standing.follow(memory.principal(), memory.graph(), memory.name());
     }
 
-    /** Until its first write, an agent reads {@code main}. */
-    private Recall present(MemoryBranch memory) {
-        if (!memory.exists()) {
-            return new Recall(memory, ViewAddress.MAIN, Optional.empty());
+    /**
+     * Reads the present state. If even the preview of a merge fails, it reads the branch alone.
+     *
+     * @param warnings receives why the branch lacks commits of {@code main}
+     */
+    private <T> T read(MemoryBranch memory, List<String> warnings, Function<Recall, T> reading) {
+        // Until its first write, an agent reads main.
+        boolean exists = memory.exists();
+        ViewAddress at = exists ? new ViewAddress.Head(memory.name()) : ViewAddress.MAIN;
+        if (exists && !follow(memory)) {
+            try {
+                T preview = reading.apply(new Recall(memory, at, Optional.of(Branch.MAIN)));
+                warnings.add(
+                        "The changes of others could not be merged into your memory, so they are only shown. Propose: a person decides conflicts.");
+                return preview;
+            } catch (HedgerowException e) {
+                if (!List.of(Failure.WRONG_STATE, Failure.HISTORY_GONE, Failure.LIMIT_EXCEEDED)
+                        .contains(e.failure())) {
+                    throw e;
+                }
+                warnings.add(
+                        "The newest facts of others are missing, because main cannot be merged: "
+                                + e.getMessage());
+            }
         }
-        return new Recall(
-                memory,
-                new ViewAddress.Head(memory.name()),
-                follow(memory) ? Optional.empty() : Optional.of(Branch.MAIN));
+        return reading.apply(new Recall(memory, at, Optional.empty()));
     }
 
-    private Memory.View refresh(MemoryBranch memory) {
-        Recall present = present(memory);
-        return new Memory.View(present.at().toString(), present.merged(), notices(memory));
+    private Memory.Rows query(MemoryBranch memory, String cypher) {
+        var warnings = new ArrayList<String>();
+        QueryResult result =
+                read(
+                        memory,
+                        warnings,
+                        state ->
+                                core.cypher()
+                                        .result(
+                                                memory.graph(),
+                                                state.at(),
+                                                memory.query(state.at(), state.merged(), cypher)));
+        return new Memory.Rows(result, notices(memory), warnings);
     }
 
     private Memory.Recalled recall(MemoryBranch memory, Memory.Recall request) {
-        Recall state =
-                request.at()
-                        .map(time -> new Recall(memory, past(memory, time), Optional.empty()))
-                        .orElseGet(() -> present(memory));
         var warnings = new ArrayList<String>();
-        Memory.Recalled found;
-        try {
-            found = state.run(request);
-        } catch (HedgerowException e) {
-            if (state.merged().isEmpty()
-                    || !List.of(Failure.WRONG_STATE, Failure.HISTORY_GONE, Failure.LIMIT_EXCEEDED)
-                            .contains(e.failure())) {
-                throw e;
-            }
-            warnings.add(
-                    "The newest facts of others are missing, because main cannot be merged: "
-                            + e.getMessage());
-            found = new Recall(memory, state.at(), Optional.empty()).run(request);
-        }
+        Memory.Recalled found =
+                request.at().isPresent()
+                        ? new Recall(memory, past(memory, request.at().get()), Optional.empty())
+                                .run(request)
+                        : read(memory, warnings, state -> state.run(request));
         warnings.addAll(found.warnings());
         return new Memory.Recalled(
                 found.facts(), found.entities(), found.links(), notices(memory), warnings);

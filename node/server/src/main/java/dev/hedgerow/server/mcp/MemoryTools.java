@@ -3,7 +3,6 @@ package dev.hedgerow.server.mcp;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OfGraph;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
@@ -11,8 +10,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,33 +209,21 @@ final class MemoryTools {
     }
 
     private static ToolAnswer query(ToolCall call) {
-        var graph = new OfGraph(call.graph());
-        Map<String, Object> view = call.send(MemoryEndpoints.REFRESH_MEMORY, graph);
-        Query.Builder query =
-                Query.builder(call.text("cypher"))
-                        .readOnly(true)
-                        .maxRows(ReadTools.ROWS)
-                        .at(String.valueOf(view.get("at")));
-        if (view.get("merge") instanceof String main) {
-            query.merge(main);
-        }
-        Map<String, Object> content;
-        try {
-            content =
-                    ReadTools.rows(
-                            ReadTools.run(call, query),
-                            "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d."
-                                    ::formatted);
-        } catch (HedgerowException e) {
-            // The refresh has taken the notices, and no later answer has them.
-            List<String> notices = notices(view);
-            throw notices.isEmpty()
-                    ? e
-                    : HedgerowException.causedBy(
-                            e, e.failure(), e.getMessage() + "\n" + String.join("\n", notices));
-        }
+        Map<String, Object> response =
+                call.send(
+                        MemoryEndpoints.QUERY_MEMORY,
+                        new MemoryEndpoints.QueryMemoryRequest(
+                                call.graph(), new Memory.Read(call.text("cypher"))));
+        var result = new LinkedHashMap<String, Object>();
+        ((Map<?, ?>) Objects.requireNonNull(response.get("result")))
+                .forEach((name, value) -> result.put(String.valueOf(name), value));
+        Map<String, Object> content =
+                ReadTools.rows(
+                        result,
+                        "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d."
+                                ::formatted);
         content.keySet().removeAll(List.of("graph", "commit"));
-        return answer(call, view, content);
+        return answer(call, response, content);
     }
 
     /** Adds what every response can have. */
@@ -245,7 +234,12 @@ final class MemoryTools {
             describe(call, proposal, content);
         }
         putUnlessEmpty(content, "notices", notices(response));
-        putUnlessEmpty(content, "warnings", ReadTools.list(response, "warnings"));
+        putUnlessEmpty(
+                content,
+                "warnings",
+                Stream.of(content, response)
+                        .flatMap(each -> ReadTools.list(each, "warnings").stream())
+                        .toList());
         return new Content(content);
     }
 

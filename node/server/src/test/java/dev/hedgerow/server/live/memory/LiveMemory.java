@@ -88,8 +88,7 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
         /** The text of a fact, or the name of an entity. */
         static String text(JsonNode row) {
             JsonNode properties =
-                    row.path(row.get("op").asString().equals("delete") ? "before" : "data")
-                            .path("properties");
+                    row.path(row.get("op").asString().equals("delete") ? "before" : "data");
             return properties.path("text").asString(properties.path("name").asString(""));
         }
 
@@ -215,7 +214,7 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
                                     token,
                                     "POST",
                                     "/v1/graphs/%s/memory/%s".formatted(memory.name(), action),
-                                    action.equals("refresh") ? null : Map.of()))
+                                    Map.of()))
                     .json();
         }
 

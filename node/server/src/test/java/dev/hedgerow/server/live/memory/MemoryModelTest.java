@@ -108,9 +108,7 @@ final class MemoryModelTest {
 
         /** During a conflict, it cannot change what it sees only in the preview. */
         boolean isInConflict() {
-            JsonNode view = agent.rest("refresh");
-            told(view);
-            return view.has("merge");
+            return call("query", Map.of("cypher", "RETURN 1")).has("warnings");
         }
     }
 

@@ -315,13 +315,14 @@ final class MemoryTest {
         publish(wren);
 
         robin.remember("Bob is new.", "Bob");
-        assertThat(robin.rest("refresh").path("merge").asString()).isEqualTo("main");
+        assertThat(robin.call("query", Map.of("cypher", "MATCH (f:Fact) RETURN f.text")).toString())
+                .contains("Anna keeps bees.", "a person decides conflicts");
         assertThat(robin.recall(Map.of("query", "Anna Bob")))
                 .containsExactlyInAnyOrder("Anna keeps bees.", "Bob is new.");
         Reading review = memory.read(robin.propose());
         assertThat(review.effect().get("openConflicts").asInt()).isEqualTo(1);
         ok(review.reject("Anna stays"));
-        assertThat(robin.rest("refresh").has("merge")).isFalse();
+        assertThat(robin.call("recall", Map.of()).has("warnings")).isFalse();
         assertThat(robin.recall(Map.of("about", List.of("Anna"))))
                 .containsExactlyInAnyOrder("Anna keeps bees.", "Anna lives in Oslo.");
     }
