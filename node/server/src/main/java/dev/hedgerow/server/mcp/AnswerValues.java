@@ -30,8 +30,8 @@ final class AnswerValues {
         return values.stream().<@Nullable Object>map(AnswerValues::brief).toList();
     }
 
-    static Map<String, Object> object(Map<?, ?> fields) {
-        var shown = new LinkedHashMap<String, Object>();
+    static Map<?, ?> object(Map<?, ?> fields) {
+        var shown = new LinkedHashMap<String, @Nullable Object>();
         fields.forEach((name, value) -> shown.put(String.valueOf(name), brief(value)));
         if ((fields.keySet().equals(TYPED_NODE) || fields.keySet().equals(OPEN_NODE))
                 && String.valueOf(fields.get("key")).equals(fields.get("id"))) {

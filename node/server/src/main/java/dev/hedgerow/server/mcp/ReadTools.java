@@ -251,7 +251,7 @@ final class ReadTools {
     private static Map<String, Object> hit(Map<?, ?> hit) {
         Map<String, Object> shown = fields(hit, "node", "edge");
         shown.replaceAll((_, entity) -> {
-            var copy = AnswerValues.object((Map<?, ?>) entity);
+            var copy = new LinkedHashMap<Object, Object>(AnswerValues.object((Map<?, ?>) entity));
             copy.computeIfPresent(
                     "properties", (_, properties) -> shortened((Map<?, ?>) properties));
             return copy;

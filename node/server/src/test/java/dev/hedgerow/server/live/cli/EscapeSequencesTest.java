@@ -53,6 +53,7 @@ final class EscapeSequencesTest {
                     "config",
                     "shell",
                     "mcp",
+                    "console",
                     "login",
                     "user create",
                     "user password",
