@@ -245,7 +245,9 @@ class McpTest {
                                 .findValuesAsString("op"))
                 .containsExactly("delete", "insert");
         Map<String, Object> pets = Map.of("name", name + "-pets", "schema", schema);
-        assertThat(agent.tool("create_graph").arguments(pets).call().isError()).isTrue();
+        assertThat(agent.listTools().list().tools())
+                .extracting(Tool::name)
+                .doesNotContain("create_graph");
         assertThat(
                         content(
                                         client(node.token().orElseThrow())

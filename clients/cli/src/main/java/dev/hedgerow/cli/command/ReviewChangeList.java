@@ -162,6 +162,14 @@ record ReviewChangeList(Session session, String graph, String review) {
                 conflicts.next());
     }
 
+    /** What a reviewer can do about id collisions. */
+    String unifyStep(Review review) {
+        return "Keep the colliding entities of both branches with: "
+                + session.command(
+                        "branch unify %s %s --into %s"
+                                .formatted(review.graph(), review.from(), review.into()));
+    }
+
     /** What a reviewer can do now. */
     String nextStep(Review review, Review.Effect effect) {
         if (effect.openConflicts() > 0) {

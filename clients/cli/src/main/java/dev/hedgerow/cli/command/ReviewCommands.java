@@ -173,12 +173,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         each.decision().isEmpty()
                                 && each.conflict().kind().equals(MergeCommands.COLLISION)
                                 && each.conflict().base().commit().isEmpty())) {
-            session.print(
-                    "Keep the colliding entities of both branches with: "
-                            + session.command(
-                                    "branch unify %s %s --into %s"
-                                            .formatted(
-                                                    review.graph(), review.from(), review.into())));
+            session.print(changes.unifyStep(review));
         } else {
             session.print(changes.nextStep(review, effect));
         }

@@ -120,6 +120,13 @@ final class AgentToolsTest {
         assertThat(tools(token("confined", "write", "agent/")))
                 .contains("write", "merge", "change_schema")
                 .doesNotContain("create_graph");
+        assertThat(
+                        server.tool(
+                                        token("caller", "write", "agent/"),
+                                        "create_graph",
+                                        Map.of("name", "x"))
+                                .body())
+                .contains("forbidden");
         assertThat(tools(token("reader", "read")))
                 .contains("query", "search", "list_branches", "run_query", "release")
                 .doesNotContain(
