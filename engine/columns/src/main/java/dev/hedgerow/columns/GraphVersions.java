@@ -194,7 +194,7 @@ public final class GraphVersions {
             VersionTarget target, VersionTask task, Deadline deadline, ResourceAccount account) {
         Optional<GraphVersion> quick;
         try {
-            quick = cached(target).or(() -> derived(target, VersionCache.CHEAP));
+            quick = cached(target).or(() -> derived(target, VersionCache.CHEAP, Optional.empty()));
         } catch (RuntimeException | Error e) {
             end(task);
             throw e;
@@ -220,8 +220,8 @@ public final class GraphVersions {
             underLock(() -> cache.evict(target.graph().id(), reader::dropIfDamaged));
             long max = reader.costMax(target.view());
             return cached(target)
-                    .or(() -> derived(target, max))
-                    .or(() -> fromFile(target, max))
+                    .or(() -> derived(target, max, Optional.of(deadline)))
+                    .or(() -> fromFile(target, max, deadline))
                     .orElseGet(() -> add(target, scan(target, deadline), VersionCache.SCANNED));
         } finally {
             end(task);
@@ -235,10 +235,16 @@ public final class GraphVersions {
         });
     }
 
-    /** Empty if no cached version is near enough. */
-    private Optional<GraphVersion> derived(VersionTarget target, long costMax) {
+    /**
+     * Empty if no cached version is near enough.
+     *
+     * @param slow see {@link #throughFork}
+     */
+    private Optional<GraphVersion> derived(
+            VersionTarget target, long costMax, Optional<Deadline> slow) {
         return nearest(target, costMax)
-                .flatMap(base -> derive(target, throughFork(target, base, costMax)));
+                .flatMap(base -> throughFork(target, base, costMax, slow))
+                .flatMap(base -> derive(target, base));
     }
 
     private Optional<Base> nearest(VersionTarget target, long costMax) {
@@ -249,21 +255,31 @@ public final class GraphVersions {
 
     /**
      * The fork point of the target's branch, if the path from the base passes it; else the base.
+     * The fork point gets its computed vectors first, or each branch would read all of them again.
+     *
+     * @param slow empty if the caller must not wait, and then the result is empty if vectors have
+     *     to be read
      */
-    private Base throughFork(VersionTarget target, Base base, long costMax) {
+    private Optional<Base> throughFork(
+            VersionTarget target, Base base, long costMax, Optional<Deadline> slow) {
         Commit.Lineage lineage = target.view().lineage();
         if (base.version().lineage().follows(lineage.tip().branch())) {
-            return base;
+            return Optional.of(base);
         }
         try (GraphView fork = target.view().forkPoint()) {
             var step = new VersionTarget(target.graph(), fork, false);
-            return cached(step)
-                    .or(() -> derive(step, base))
-                    .flatMap(version ->
+            Optional<GraphVersion> found = cached(step).or(() -> derive(step, base));
+            if (found.isPresent() && !vectors.isCurrent(found.get(), fork)) {
+                if (slow.isEmpty()) {
+                    return Optional.empty();
+                }
+                found = Optional.of(withVectors(step, fork.address(), found.get(), slow.get()));
+            }
+            return found.flatMap(version ->
                             target.view()
                                     .distanceFrom(version.lineage(), costMax)
                                     .map(distance -> new Base(version, distance.cost())))
-                    .orElse(base);
+                    .or(() -> Optional.of(base));
         }
     }
 
@@ -275,7 +291,7 @@ public final class GraphVersions {
                 version -> add(target, version.withFill(base.version().fill()), base.cost()));
     }
 
-    private Optional<GraphVersion> fromFile(VersionTarget target, long costMax) {
+    private Optional<GraphVersion> fromFile(VersionTarget target, long costMax, Deadline deadline) {
         return reader.saved(target.graph(), target.view(), costMax)
                 .flatMap(version -> {
                     GraphVersion saved =
@@ -286,12 +302,12 @@ public final class GraphVersions {
                     return target.view()
                             .distanceFrom(saved.lineage(), costMax)
                             .flatMap(distance ->
-                                    derive(
+                                    throughFork(
                                             target,
-                                            throughFork(
-                                                    target,
-                                                    new Base(saved, distance.cost()),
-                                                    costMax)));
+                                            new Base(saved, distance.cost()),
+                                            costMax,
+                                            Optional.of(deadline)))
+                            .flatMap(base -> derive(target, base));
                 });
     }
 

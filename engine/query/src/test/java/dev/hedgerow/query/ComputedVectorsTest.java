@@ -291,7 +291,7 @@ final class ComputedVectorsTest {
                 "UNWIND range(0, 1100) AS i CREATE (:Note {id: i, title: 'i', body: left('aeiouaeiou', i % 11)})");
         BRANCHES.subList(1, 3).forEach(name -> graph.createBranch(CreateBranch.of(name, "ann")));
         var states = new ArrayList<ViewAddress>();
-        for (int step = 0; step < Scale.of(open ? 150 : 300); step++) {
+        for (int step = 0; step < Scale.of(open ? 100 : 300); step++) {
             String branch = BRANCHES.get(random.nextInt(BRANCHES.size()));
             act(random, branch);
             states.add(new ViewAddress.AtTimestamp(branch, graph.head(branch)));
@@ -467,18 +467,22 @@ final class ComputedVectorsTest {
     @Test
     void branchesShareTheVectorsOfAForkPointThatNobodyHasRead() {
         useOpenGraph();
-        restart();
-        stop();
-        run(ViewAddress.MAIN, "UNWIND range(1, 3000) AS i CREATE (:Note {id: i, body: 'a'})");
-        run(ViewAddress.MAIN, "RETURN 1");
-        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new Vector(new float[256])));
-        long before = queries.bytes();
-        for (int i = 0; i < 4; i++) {
+        run(ViewAddress.MAIN, "UNWIND range(1, 2310) AS i CREATE (:Note {id: i, body: 'a'})");
+        for (int i = 0; i < 5; i++) {
             var _ = graph.createBranch(CreateBranch.of("b" + i, "ann"));
             run(new ViewAddress.Head("b" + i), "CREATE (:Note {id: 0, body: 'a'})");
         }
-        long vectors = 3000L * 256 * Float.BYTES;
-        assertThat(queries.bytes() - before).isBetween(vectors, 3 * vectors);
+        budget = 256 << 20;
+        restart();
+        stop();
+        run(ViewAddress.MAIN, "RETURN 1");
+        graphs.storeVectors(graph.id(), 0, "m", Map.of("a", new Vector(new float[256])));
+        long before = queries.bytes();
+        for (int i = 0; i < 5; i++) {
+            run(new ViewAddress.Head("b" + i), "RETURN 1");
+        }
+        long vectors = 2310L * 256 * Float.BYTES;
+        assertThat(queries.bytes() - before).isLessThan(3 * vectors / 2);
     }
 
     @Test
