@@ -13,6 +13,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import httpx
@@ -336,3 +337,37 @@ def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) ->
             assert b"agent/1" in subprocess.check_output(reviews)
             assert pid(tmp_path) == node
     eventually(lambda: not is_running(node))
+
+
+class Embeddings(BaseHTTPRequestHandler):
+    """Has only the model `m`."""
+
+    def do_POST(self) -> None:
+        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        vectors = [{"index": i, "embedding": [1, 2]} for i in range(len(request["input"]))]
+        self.send_response(200 if request["model"] == "m" else 404)
+        self.end_headers()
+        self.wfile.write(json.dumps({"data": vectors}).encode())
+
+
+@pytest.mark.long
+def test_directory_remembers_a_model_that_works(tmp_path: Path) -> None:
+    embed = "CALL hedgerow.embed('a') YIELD vector RETURN size(vector)"
+    with HTTPServer(("127.0.0.1", 0), Embeddings) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        url = f"http://127.0.0.1:{server.server_port}/v1;model="
+
+        def choose(model: str) -> subprocess.CompletedProcess[str]:
+            command = [str(DISTRIBUTION / "bin/hedgerow"), "mcp", "--open", str(tmp_path)]
+            command += ["--embedding-model", model]
+            return subprocess.run(command, input="", capture_output=True, text=True, check=False)
+
+        assert choose(url + "m").returncode == 0
+        assert "does not remember it" in choose(url + "unknown").stderr
+        with hedgerow.open(tmp_path) as db:
+            assert db.create_graph("g").query(embed).scalar() == 2
+            assert choose(url + "m").returncode == 0
+            assert "runs with another embedding-model" in choose("none").stderr
+        assert choose("none").returncode == 0
+        assert not (tmp_path / "embedding-model").exists()
+        server.shutdown()

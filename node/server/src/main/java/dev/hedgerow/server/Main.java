@@ -150,13 +150,15 @@ public final class Main {
         try {
             var _ = library.await();
             server.start(Main::end);
+            // The shutdown hook would turn the exit code of a failure into 0.
+            managed.ifPresent(start ->
+                    start.rememberModel(configuration.data(), server.node().core().queries()));
             configuration.listening().dynamodb().ifPresent(server::openTables);
             configuration.listening().bolt().ifPresent(this::openBolt);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopped)));
             server.serve();
             server.node().warmUp(server.environment());
-            managed.ifPresent(start ->
-                    start.rememberModel(configuration.data(), server.node().core().queries()));
+
         } catch (RuntimeException | Error e) {
             server.http().close();
             throw e;

@@ -149,8 +149,8 @@ public final class LiveServer implements AutoCloseable {
     }
 
     /**
-     * A node that may reach what these flags allow, or with the settings of a cell. Other flags
-     * have no effect.
+     * A node that may reach what these flags allow, or with the settings of a cell, or embedding
+     * models. Other flags have no effect.
      */
     public static LiveServer withFlags(Path folder, List<String> flags) throws IOException {
         return new LiveServer(
@@ -232,7 +232,9 @@ public final class LiveServer implements AutoCloseable {
                         flagged.queries().slow(),
                         flagged.queries().csvFolders(),
                         flagged.queries().csvHosts(),
-                        ModelSettings.parse(mode.models()),
+                        mode.models().isEmpty()
+                                ? flagged.queries().models()
+                                : ModelSettings.parse(mode.models()),
                         URI.create("http://hub.invalid")),
                 new NodeConfiguration.StoreSettings(
                         Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),

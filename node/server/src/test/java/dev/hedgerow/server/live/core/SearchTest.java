@@ -98,9 +98,9 @@ final class SearchTest {
                         hit.has("edge")
                                 ? hit.at("/edge/type")
                                 : hit.at(
-                                        graph.equals("open")
-                                                ? "/node/properties/name"
-                                                : "/node/key"))
+                                        graph.equals("typed")
+                                                ? "/node/key"
+                                                : "/node/properties/name"))
                 .map(JsonNode::asString)
                 .toList();
     }
