@@ -277,7 +277,9 @@ final class QueryExecutor {
     private GraphVersion merged(Call call, QueryRequest.Merged source) {
         String from = source.branch();
         if (call.at() instanceof ViewAddress.Head(String into)) {
-            var merge = MergeRequest.of(from, into, "");
+            var merge =
+                    MergeRequest.of(from, into, "")
+                            .resolving(source.resolutions().orElse(Map.of()));
             MergedVersion merged =
                     call.account()
                             .offCpu(() ->
@@ -286,7 +288,7 @@ final class QueryExecutor {
                                                     versions.merged(
                                                             call.graph(), merge, call.deadline())));
             long conflicts = merged.preview().inConflict();
-            if (conflicts > 0 && !source.keepsOurs()) {
+            if (conflicts > 0 && source.resolutions().isEmpty()) {
                 throw HedgerowException.of(
                         Failure.MERGE_CONFLICT,
                         "The merge of '%s' into '%s' has %d conflicts. Resolve them first."

@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.slow.QueryText;
 import java.time.Duration;
@@ -88,14 +89,15 @@ public record QueryRequest(
     /**
      * The branch whose merge a query previews.
      *
-     * @param keepsOurs whether conflicts keep the values of the queried branch, and do not fail the
-     *     query
+     * @param resolutions if present, all other conflicts keep the values of the queried branch;
+     *     otherwise a conflict fails the query
      */
-    public record Merged(String branch, boolean keepsOurs) {}
+    public record Merged(
+            String branch, Optional<Map<String, MergeRequest.Resolution>> resolutions) {}
 
     /** Returns this request for the state after a previewed merge of another branch. */
     public QueryRequest afterMergeOf(Optional<String> branch) {
-        return afterMerge(branch.map(name -> new Merged(name, false)));
+        return afterMerge(branch.map(name -> new Merged(name, Optional.empty())));
     }
 
     public QueryRequest afterMerge(Optional<Merged> merge) {

@@ -8,21 +8,27 @@ import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Part;
+import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.ReviewNotes.StandingMerge;
 import dev.hedgerow.reviews.StoredReview.State;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The branches on which agents keep their memories (decision 0121). A standing branch follows
@@ -52,61 +58,101 @@ public final class StandingBranches {
     }
 
     /**
-     * Merges {@code main} into a standing branch, if it has moved. Returns false if a conflict, a
-     * quota or the disk prevents that.
+     * Merges {@code main} into a standing branch, if it has moved.
+     *
+     * @return the merge that a query has to preview, if a conflict, a quota or the disk prevents it
      */
-    public boolean follow(Principal principal, Graph graph, String branch) {
+    public Optional<QueryRequest.Merged> follow(Principal principal, Graph graph, String branch) {
         if (graph.missingCommits(branch, Branch.MAIN) == 0) {
-            return true;
+            return Optional.empty();
         }
+        MergeRequest merge = MergeRequest.of(Branch.MAIN, branch, principal.actor());
+        var resolutions = new HashMap<String, Resolution>();
         try {
-            // The base of the next merge has the rows that were left out as the agent proposed
-            // them. A row whose deletion was left out would look new, and undo a later deletion in
-            // main. The trimmed merge itself is a base without that fault.
-            Optional<StandingMerge> trimmed =
-                    read(now -> ReviewNotes.standingMerge(now, graph.id(), branch))
-                            .filter(StandingMerge::isTrimmed);
-            if (trimmed.isPresent()) {
-                if (!mergeTrimmed(principal, graph, branch, trimmed.get())) {
-                    return false;
-                }
-                var _ =
-                        core.store()
-                                .transact(tx -> {
-                                    ReviewNotes.putFollowed(tx, graph.id(), branch, trimmed.get());
-                                    return branch;
-                                });
+            if (followTrimmed(principal, graph, merge) && merge(principal, graph, merge)) {
+                return Optional.empty();
             }
-            return merge(principal, graph, branch, Optional.empty());
+            var conflicts =
+                    new MergePreview.Page(
+                            Difference.Selection.first(0),
+                            MergeConflict.LISTED_MAX,
+                            Optional.empty());
+            resolutions.putAll(
+                    joins(
+                            core.engine()
+                                    .charged(
+                                            principal.account(),
+                                            () -> graph.previewMerge(merge, conflicts))
+                                    .conflicts()));
         } catch (HedgerowException _) {
             // A read goes on with the preview, and a write meets the same obstacle with its own
             // error.
-            return false;
         }
+        return Optional.of(new QueryRequest.Merged(Branch.MAIN, Optional.of(resolutions)));
     }
 
-    private boolean mergeTrimmed(
-            Principal principal, Graph graph, String branch, StandingMerge trimmed) {
+    /**
+     * Merges the commit with which {@code main} took a review without some rows. The base of the
+     * next merge has these rows as the agent proposed them, so one whose deletion was left out
+     * would look new, and undo a later deletion in {@code main}. That commit is a base without this
+     * fault.
+     */
+    private boolean followTrimmed(Principal principal, Graph graph, MergeRequest merge) {
+        Optional<StandingMerge> trimmed =
+                read(now -> ReviewNotes.standingMerge(now, graph.id(), merge.into()))
+                        .filter(StandingMerge::isTrimmed);
+        if (trimmed.isEmpty()) {
+            return true;
+        }
         try {
-            return merge(principal, graph, branch, Optional.of(Part.upTo(trimmed.merge())));
+            if (!merge(
+                    principal, graph, merge.part(Optional.of(Part.upTo(trimmed.get().merge()))))) {
+                return false;
+            }
         } catch (HedgerowException e) {
             if (e.failure() != Failure.HISTORY_GONE) {
                 throw e;
             }
-            return true;
         }
+        return core.store()
+                .transact(tx -> {
+                    ReviewNotes.putFollowed(tx, graph.id(), merge.into(), trimmed.get());
+                    return true;
+                });
     }
 
-    private boolean merge(Principal principal, Graph graph, String branch, Optional<Part> part) {
-        var _ = core.authorizer().commit(principal, "merge", graph.id().value(), branch);
+    private boolean merge(Principal principal, Graph graph, MergeRequest merge) {
+        var _ = core.authorizer().commit(principal, "merge", graph.id().value(), merge.into());
         MergeRequest request =
-                MergeRequest.of(Branch.MAIN, branch, principal.actor())
-                        .part(part)
-                        .inCommit(core.authorizer().guard(principal, graph, branch).ofMerge());
+                merge.inCommit(core.authorizer().guard(principal, graph, merge.into()).ofMerge());
         MergeOutcome outcome =
                 core.engine()
                         .merge(principal.origin(), principal.account(), graph, request, _ -> {});
+        if (outcome instanceof MergeOutcome.Conflicts(var conflicts, _)
+                && merge.resolutions().isEmpty()
+                && !joins(conflicts).isEmpty()) {
+            return merge(principal, graph, merge.resolving(joins(conflicts)));
+        }
         return outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate;
+    }
+
+    /**
+     * An entity of a memory is its name, so one that was forgotten and mentioned again is no other
+     * entity.
+     */
+    private static Map<String, Resolution> joins(List<MergeConflict> conflicts) {
+        return conflicts.stream()
+                .filter(each ->
+                        each.kind() == MergeConflict.Kind.ID_COLLISION
+                                && each.row()
+                                        .filter(row -> row.labels().contains("Entity"))
+                                        .isPresent())
+                .collect(
+                        Collectors.toMap(
+                                MergeConflict::id,
+                                each ->
+                                        new Resolution.Decision(
+                                                each.digest(), new Resolution.Theirs())));
     }
 
     /** Whether a review of the branch waits for a reviewer. */

@@ -166,18 +166,18 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
     }
 
     /**
-     * @param merged a branch whose merge is previewed, with the side of {@code at} in conflicts
+     * @param merged a merge to preview
      */
     QueryAnswer read(
             ViewAddress at,
-            Optional<String> merged,
+            Optional<QueryRequest.Merged> merged,
             String cypher,
             Map<String, Object> parameters) {
         return read(at, merged, request(cypher, parameters));
     }
 
     /** Runs a query that the caller has written. */
-    QueryAnswer query(ViewAddress at, Optional<String> merged, String cypher) {
+    QueryAnswer query(ViewAddress at, Optional<QueryRequest.Merged> merged, String cypher) {
         return read(
                 at,
                 merged,
@@ -188,14 +188,14 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
                         QueryRequest.Limits.INTERACTIVE.withMaxRows(Arguments.ITEMS_MAX)));
     }
 
-    private QueryAnswer read(ViewAddress at, Optional<String> merged, QueryRequest request) {
+    private QueryAnswer read(
+            ViewAddress at, Optional<QueryRequest.Merged> merged, QueryRequest request) {
         return core.cypher()
                 .answer(
                         principal,
                         graph,
                         at,
-                        request.afterMerge(
-                                merged.map(branch -> new QueryRequest.Merged(branch, true))),
+                        request.afterMerge(merged),
                         Optional.empty(),
                         Optional.empty());
     }

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.StandingBranches;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,7 @@ public record MemoryResource(Core core, StandingBranches standing) {
     private Memory.Written write(
             Call call, MemoryBranch memory, MemoryWrites.Write write, Optional<Boolean> proposes) {
         // Main can bring the indexes, so it is merged first.
-        boolean isBehind = memory.exists() && !follow(memory);
+        boolean isBehind = memory.exists() && follow(memory).isPresent();
         memory.prepare();
         MemoryWrites.Result result = write.run(memory, isBehind, call.key());
         Optional<Memory.Proposal> proposal = Optional.empty();
@@ -152,7 +153,7 @@ public record MemoryResource(Core core, StandingBranches standing) {
                 warnings);
     }
 
-    private boolean follow(MemoryBranch memory) {
+    private Optional<QueryRequest.Merged> follow(MemoryBranch memory) {
         return standing.follow(memory.principal(), memory.graph(), memory.name());
     }
 
@@ -165,9 +166,10 @@ public record MemoryResource(Core core, StandingBranches standing) {
         // Until its first write, an agent reads main.
         boolean exists = memory.exists();
         ViewAddress at = exists ? new ViewAddress.Head(memory.name()) : ViewAddress.MAIN;
-        if (exists && !follow(memory)) {
+        Optional<QueryRequest.Merged> unmerged = exists ? follow(memory) : Optional.empty();
+        if (unmerged.isPresent()) {
             try {
-                T preview = reading.apply(new Recall(memory, at, Optional.of(Branch.MAIN)));
+                T preview = reading.apply(new Recall(memory, at, unmerged));
                 warnings.add(
                         "The changes of others could not be merged into your memory, so they are only shown. Propose: a person decides conflicts.");
                 return preview;

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryAnswer;
+import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.StandingBranches;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
@@ -31,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * Finds facts in one state of a memory. Words (BM25) and meaning each give a ranking, and
  * reciprocal rank fusion combines them.
  *
- * @param merged a branch whose merge is previewed
+ * @param merged a merge to preview
  */
-record Recall(MemoryBranch memory, ViewAddress at, Optional<String> merged) {
+record Recall(MemoryBranch memory, ViewAddress at, Optional<QueryRequest.Merged> merged) {
     private static final int FACTS = 10;
     private static final int ENTITIES_MAX = 20;
     private static final int LINKS_MAX = 30;

@@ -135,13 +135,8 @@ final class MemoryModelTest {
                 step(pick(learners));
                 assertThat(memory.main()).containsExactlyInAnyOrderElementsOf(texts(main));
             } catch (AssertionError e) {
-                throw new AssertionError(
-                        "After "
-                                + String.join(
-                                        "\n",
-                                        steps.subList(
-                                                Math.max(0, steps.size() - 60), steps.size())),
-                        e);
+                steps.forEach(System.out::println);
+                throw e;
             }
         }
         learners.forEach(this::recall);
@@ -329,8 +324,15 @@ final class MemoryModelTest {
     private void decide(Learner learner, Reading review) {
         assertThat(review.facts("insert"))
                 .containsExactlyInAnyOrderElementsOf(texts(learner.proposed.added()));
-        assertThat(review.facts("delete"))
-                .containsExactlyInAnyOrderElementsOf(texts(learner.proposed.removed()));
+        assertThat(review.facts("delete")).isSubsetOf(texts(learner.proposed.removed()));
+        if (review.facts("delete").size() < learner.proposed.removed().size()) {
+            assertThat(
+                            memory.get("/reviews/%s/conflicts".formatted(review.id()))
+                                    .get("total")
+                                    .asInt())
+                    .as("the other deletions are conflicts")
+                    .isPositive();
+        }
         String reason = "reason %d.".formatted(steps.size());
         int action = random.nextInt(10);
         steps.add(
@@ -364,8 +366,23 @@ final class MemoryModelTest {
     }
 
     private void merge(Learner learner, Reading review) {
-        if (review.effect().get("openConflicts").asInt() == 0) {
+        if (!review.effect().get("violations").isEmpty()) {
+            // Their relationship cannot bring back an entity that main has deleted.
+            assertThat(review.effect().get("violations").toString()).contains("Relationship");
+            review.resolve("ours");
+        } else if (review.effect().get("openConflicts").asInt() == 0) {
+            Set<String> shown = new HashSet<>();
+            review.changes().stream()
+                    .filter(row -> row.get("op").asString().equals("delete") && row.has("type"))
+                    .forEach(row -> shown.addAll(ids(learner, review, row)));
             ok(review.merge());
+            // The decision about a conflict can keep a fact.
+            List<Fact> kept =
+                    learner.proposed.removed().stream()
+                            .filter(fact -> !shown.contains(fact.id()))
+                            .toList();
+            kept.forEach(learner.proposed.removed()::remove);
+            kept.forEach(learner.own.removed()::remove);
             merged(learner);
         } else {
             String side = pick(List.of("ours", "theirs"));
@@ -378,19 +395,11 @@ final class MemoryModelTest {
         JsonNode row = pick(review.changes());
         steps.add("  leave out " + row.at("/view/subject"));
         ok(review.leaveOut(row, reason));
-        // The model has no relationships, so the review says which facts have depended on the row.
-        var gone = new ArrayList<>(review.changes());
-        Set<String> rest =
-                new HashSet<>(
-                        memory.read(review.id()).changes().stream()
-                                .map(each -> each.at("/view/id").asString())
-                                .toList());
-        gone.removeIf(each -> rest.contains(each.at("/view/id").asString()));
-        assertThat(gone).contains(row);
-        gone.removeIf(each -> !each.at("/view/label").asString().equals("Fact"));
-        assertThat(gone).hasSizeLessThanOrEqualTo(1);
-        for (JsonNode each : gone) {
-            Set<String> ids = new HashSet<>(ids(learner, review, each));
+        // A relationship that returns needs its fact.
+        boolean isOfFact = row.has("type") || row.get("op").asString().equals("delete");
+        List<String> ids = isOfFact ? ids(learner, review, row) : List.of();
+        if (row.has("type")
+                || learner.proposed.removed().stream().anyMatch(fact -> ids.contains(fact.id()))) {
             Stream.of(
                             learner.proposed.added(),
                             learner.proposed.removed(),
@@ -400,7 +409,7 @@ final class MemoryModelTest {
         }
     }
 
-    /** The short id of the fact in a row of a review. */
+    /** The short id of the node in a row of a review, or of the source of its relationship. */
     private List<String> ids(Learner learner, Reading review, JsonNode row) {
         String at =
                 row.get("op").asString().equals("delete")
@@ -411,7 +420,7 @@ final class MemoryModelTest {
                         memory.name(),
                         at,
                         "MATCH (f) WHERE elementId(f) = '%s' RETURN id(f)"
-                                .formatted(row.get("key").asString())))
+                                .formatted(row.get(row.has("type") ? "key" : "from").asString())))
                 .json()
                 .get("rows")
                 .valueStream()
