@@ -87,12 +87,10 @@ public final class McpCommand {
             @Option(
                             names = "--embedding-model",
                             paramLabel = "NAME",
-                            description =
-                                    "With --open: the model for searches by meaning, which the directory remembers; none forgets it")
+                            description = "With --open: a model to remember, or none to forget it")
                     Optional<String> model)
             throws IOException {
-        Map<String, String> settings = new HashMap<>(given == null ? Map.of() : given);
-        model.ifPresent(each -> settings.put("embedding-model", each));
+        Map<String, String> settings = settings(given, model);
         if (name.isEmpty() && branches.isPresent()) {
             throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
         }
@@ -108,6 +106,13 @@ public final class McpCommand {
         return name.isEmpty()
                 ? relay(session.node().mcp())
                 : relayAs(node.orElseThrow(), name.get(), branches);
+    }
+
+    private static Map<String, String> settings(
+            @Nullable Map<String, String> given, Optional<String> model) {
+        Map<String, String> settings = new HashMap<>(given == null ? Map.of() : given);
+        model.ifPresent(each -> settings.put("embedding-model", each));
+        return settings;
     }
 
     private int relayForUser(AgentTokens tokens) throws IOException {
