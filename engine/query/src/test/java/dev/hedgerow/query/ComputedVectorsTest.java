@@ -277,7 +277,7 @@ final class ComputedVectorsTest {
         "16000000, false",
         "150000, false",
         "16000000, true",
-        "150000, true"
+        "1000000, true"
     })
     void vectorsFollowTheirTextsThroughRandomHistories(long memory, boolean open) {
         if (open) {
@@ -289,6 +289,12 @@ final class ComputedVectorsTest {
         run(
                 ViewAddress.MAIN,
                 "UNWIND range(0, 1100) AS i CREATE (:Note {id: i, title: 'i', body: left('aeiouaeiou', i % 11)})");
+        if (open) {
+            // the rows move to a file at a budget that has room for the search index
+            run(
+                    ViewAddress.MAIN,
+                    "MATCH (n) SET n.padding = n.id + '%s'".formatted("x".repeat(500)));
+        }
         BRANCHES.subList(1, 3).forEach(name -> graph.createBranch(CreateBranch.of(name, "ann")));
         var states = new ArrayList<ViewAddress>();
         for (int step = 0; step < Scale.of(open ? 100 : 300); step++) {
