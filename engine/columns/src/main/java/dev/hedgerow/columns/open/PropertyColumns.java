@@ -168,8 +168,13 @@ record PropertyColumns(
             }
             Map<EmbeddedProperty, Column> computed =
                     outdated.isEmpty() ? old.computed : new LinkedHashMap<>(old.computed);
-            outdated.forEach((embedded, rows) ->
-                    computed.computeIfPresent(embedded, (_, vectors) -> vectors.with(rows, check)));
+            for (Map.Entry<EmbeddedProperty, TreeMap<Integer, @Nullable Object>> each :
+                    outdated.entrySet()) {
+                TreeMap<Integer, @Nullable Object> rows = each.getValue();
+                computed.put(
+                        each.getKey(),
+                        Objects.requireNonNull(computed.get(each.getKey())).with(rows, check));
+            }
             return new PropertyColumns(
                     columns, rest.isEmpty() ? old.rest : old.rest.with(rest, check), computed);
         }
