@@ -54,7 +54,8 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             @Constraint(byDefault = "true") Optional<Boolean> propose) {}
 
     /**
-     * The result of remembering or forgetting.
+     * The result of remembering or forgetting. A request that is repeated with its idempotency key
+     * gets the same {@code ids}, but {@code known} and {@code deleted} are empty.
      *
      * @param ids of the given facts, in their order
      * @param known those of these ids whose text was there before

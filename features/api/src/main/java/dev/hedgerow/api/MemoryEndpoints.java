@@ -11,8 +11,9 @@ public interface MemoryEndpoints {
             Endpoint.get("/v1/graphs/{graph}/memory", OfGraph.class, Memory.class);
 
     /**
-     * Declares the indexes of a memory on {@code main}. Otherwise each agent declares them on its
-     * branch, and its first review has them.
+     * Declares the indexes of a memory on {@code main}, and makes its text the caption of a fact.
+     * It needs the right to administer. Without it, each agent declares the indexes on its branch,
+     * and its first review has them.
      */
     Endpoint<OfGraph, Memory> PREPARE_MEMORY =
             Endpoint.put("/v1/graphs/{graph}/memory", OfGraph.class, Memory.class).withoutKey();

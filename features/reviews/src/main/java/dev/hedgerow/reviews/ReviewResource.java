@@ -355,6 +355,7 @@ public final class ReviewResource {
         Optional<CommitTimestamp> seen =
                 request.body().flatMap(CloseReview::ifFrom).map(Parameters::commit);
         var end = new End(call.principal().actor(), now(), Optional.empty(), reason.strip());
+        authorizer.checkChanges(call.principal(), CLOSE_REVIEW);
         Graph graph =
                 authorizer.graph(call.principal(), Privilege.READ, CLOSE_REVIEW, request.graph());
         if (rejections.rejects(call, graph, find(graph, request.review()), seen, end)) {

@@ -6,6 +6,7 @@ import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Branch;
@@ -39,11 +40,10 @@ public record MemoryResource(Core core, StandingBranches standing) {
                                         prepare(
                                                 open(
                                                         call,
-                                                        Privilege.WRITE,
+                                                        Privilege.ADMINISTER,
                                                         PREPARE,
                                                         request.graph())))
-                        .needs(Privilege.WRITE, PREPARE)
-                        .onlyCommits(),
+                        .needs(Privilege.ADMINISTER, PREPARE),
                 Route.of(
                                 MemoryEndpoints.REMEMBER,
                                 (call, request) ->
@@ -116,8 +116,20 @@ public record MemoryResource(Core core, StandingBranches standing) {
                 memory.isStanding());
     }
 
-    private static Memory prepare(MemoryBranch memory) {
+    private Memory prepare(MemoryBranch memory) {
+        var graph =
+                core.authorizer()
+                        .checkAllBranches(memory.principal(), PREPARE, memory.graph().entry())
+                        .id();
         memory.onMain().prepare();
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            if (!GraphSettings.captions(tx, graph).containsKey("Fact")) {
+                                GraphSettings.putCaption(tx, graph, "Fact", Optional.of("text"));
+                            }
+                            return graph;
+                        });
         return view(memory);
     }
 

@@ -150,7 +150,8 @@ final class MemoryWrites {
         // Another conversation can have forgotten a known fact since the statement.
         Function<List<String>, List<String>> idsOf =
                 all -> all.stream().map(text -> ids.getOrDefault(text, "")).toList();
-        return new Result(idsOf.apply(texts), idsOf.apply(known), deleted(row));
+        return new Result(
+                idsOf.apply(texts), row.isEmpty() ? List.of() : idsOf.apply(known), deleted(row));
     }
 
     static Write forget(Memory.Forget request) {

@@ -73,8 +73,12 @@ record Recall(MemoryBranch memory, ViewAddress at, Optional<QueryRequest.Merged>
     private static final String RANKED =
             "CALL hedgerow.search.fuse([%s], {limit: $limit}) YIELD entity AS f, rank\nWITH f ORDER BY rank\n";
 
-    /** Random element ids begin with their time (UUID version 7). */
-    private static final String NEWEST = "WITH f ORDER BY elementId(f) DESC LIMIT $limit\n";
+    /**
+     * The ids of remembered facts begin with their time (UUID version 7), and those of imported
+     * ones do not.
+     */
+    private static final String NEWEST =
+            "WITH f, elementId(f) AS id ORDER BY CASE substring(id, 14, 1) WHEN '7' THEN id ELSE '' END DESC LIMIT $limit\n";
 
     private static final String FOUND =
             "RETURN id(f), elementId(f), f.text, [(f)-[:ABOUT]->(e:Entity) | e.name]";
