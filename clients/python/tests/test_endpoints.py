@@ -18,6 +18,9 @@ OPENAPI = "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.ya
 # By the reason. `Client.request` reaches all of them.
 WITHOUT_METHOD = {
     "for the console": "beginSession endSession checkQuery compare slowQueries",
+    "agents use them through MCP": """
+        showMemory prepareMemory remember forget recall queryMemory propose
+    """,
     "for nodes that join a cluster": "joinCluster",
     "an operator's task, which has a command": """
         changeLeader changeRetention checksumMember createJoinToken listInstances

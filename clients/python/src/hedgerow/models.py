@@ -276,7 +276,7 @@ class MergePreview:
 class ReviewEffect:
     """What the merge of a review would do now, with its decisions."""
 
-    #: The head of ``from``; send it as ``if_from``
+    #: The newest merged commit of ``from``; send it as ``if_from``
     from_commit: str
     #: The head of ``into``; send it as ``if_into``
     into_commit: str
@@ -358,6 +358,9 @@ class Review:
     not_automatic: str | None = None
     #: Absent if there are none and none are needed, and in lists
     approvals: Approvals | None = None
+    #: Whether ``from`` is the standing branch of an agent's memory. The review then covers it up to
+    #: ``commit``, whatever its head is, and a reviewer who closes it reverts its rows.
+    standing: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -445,9 +445,11 @@ export interface CheckQuery {
     at?: string;
 }
 
-/** The reason for a review that ends without a merge. */
+/** A request to end a review without a merge. */
 export interface CloseReview {
     reason?: string;
+    /** The request is refused if the review has another `commit`. It is needed to reject the review of a standing branch that was updated. */
+    ifFrom?: string;
 }
 
 /** A cluster with its members. */
@@ -826,6 +828,15 @@ export interface Explanation {
     reason: string;
 }
 
+/** A fact with the time and the actor of the commit that wrote it. */
+export interface Fact {
+    id: string;
+    text: string;
+    at?: string;
+    /** Absent if that is the caller */
+    author?: string;
+}
+
 /** A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page. */
 export interface Feed {
     graph: string;
@@ -872,6 +883,17 @@ export interface FindRequest {
 /** What a drain or a rebalance would move. */
 export interface FleetPlan {
     transfers: Transfer[];
+}
+
+/** What to forget. An unknown id, name or link fails the request. */
+export interface Forget {
+    /** Ids */
+    facts?: string[];
+    /** Names; the facts about them go too */
+    entities?: string[];
+    links?: MemoryLink[];
+    /** Whether a review is opened afterwards, unless one is open */
+    propose?: boolean;
 }
 
 /** A request to fork a graph. */
@@ -1185,7 +1207,7 @@ export interface LeaveOut {
 
 /** The result of a request to leave rows out. */
 export interface LeaveOutResult {
-    /** The new head of the merged branch; absent if there are dependents that were not allowed to go */
+    /** The `ifFrom` for the merge of the rest; absent if there are dependents that were not allowed to go */
     commit?: string;
     /** With the dependents */
     rows: number;
@@ -1301,6 +1323,69 @@ export interface MemberKey {
     generation: number;
 }
 
+/** A memory as one caller uses it: `(:Fact {text})-[:ABOUT]->(:Entity {name})`, and links between entities. */
+export interface Memory {
+    graph: string;
+    /** Which the caller writes; absent if it may only read */
+    branch?: string;
+    /** Whether that is a standing branch */
+    reviewed: boolean;
+}
+
+/** A relationship between two entities, by their names. */
+export interface MemoryLink {
+    from: string;
+    type: string;
+    to: string;
+}
+
+/** A decision of a reviewer. Exactly one response has it, and a proposal without a message has none. */
+export interface MemoryNotice {
+    kind: "left-out" | "rejected" | "returned";
+    review: string;
+    actor: string;
+    reason: string;
+    /** That have left the caller's branch or returned to it */
+    rows: number;
+    /** The first of them as they were proposed, a line each */
+    changes: string[];
+}
+
+/** The review of a standing branch. */
+export interface MemoryProposal {
+    /** Absent if there is nothing to merge */
+    review?: string;
+    /** `merged` if a rule has accepted it */
+    state?: "open" | "returned" | "merged" | "closed";
+    notices: MemoryNotice[];
+}
+
+/** A query of a memory. */
+export interface MemoryQuery {
+    cypher: string;
+}
+
+/** The result of a query of a memory. */
+export interface MemoryRows {
+    result: QueryResult;
+    notices: MemoryNotice[];
+    warnings: string[];
+}
+
+/** The result of remembering or forgetting. */
+export interface MemoryWrite {
+    /** Of the given facts, in their order */
+    ids: string[];
+    /** Those of these ids whose text was there before */
+    known: string[];
+    /** The element ids of the deleted nodes, at most 100; an erasure takes them */
+    deleted: string[];
+    /** If the request has opened a review */
+    proposal?: MemoryProposal;
+    notices: MemoryNotice[];
+    warnings: string[];
+}
+
 /** A request to merge a branch into another one. */
 export interface Merge {
     from: string;
@@ -1406,6 +1491,15 @@ export interface Mutate {
     ifHead?: string;
     message?: string;
     return?: "diff";
+}
+
+/** A fact to remember. A text that is known adds nothing. */
+export interface NewFact {
+    text: string;
+    /** The names of entities, which are created if they are missing */
+    about?: string[];
+    /** The ids of facts, which are deleted */
+    replaces?: string[];
 }
 
 /** A node at a commit. */
@@ -1693,6 +1787,12 @@ export interface Property {
     description?: string;
 }
 
+/** A request for a review. */
+export interface Propose {
+    /** For the reviewer. With one, a returned review is opened again although nothing is new. */
+    message?: string;
+}
+
 /** The open graph that some files describe. */
 export interface ProposedGraph {
     /** Such as "an edge list" */
@@ -1949,6 +2049,29 @@ export interface Ranges {
     groups: Group[];
 }
 
+/** A request for facts. Without `query`, the newest ones. */
+export interface Recall {
+    query?: string;
+    /** Only facts about one of these entities, in any case */
+    about?: string[];
+    limit?: number;
+    /** A time, on the caller's own branch */
+    at?: string;
+    /** Whether the embedding model is not used */
+    wordsOnly?: boolean;
+}
+
+/** Facts, the best first. */
+export interface Recalled {
+    facts: Fact[];
+    /** Those of the facts; without a query or `about`, those with the most facts */
+    entities: string[];
+    /** Of these entities */
+    links: MemoryLink[];
+    notices: MemoryNotice[];
+    warnings: string[];
+}
+
 /** A request to compare registry, cells and volumes. */
 export interface Reconcile {
     /** Whether to make the proposed repairs, which change only the registry */
@@ -1962,6 +2085,14 @@ export interface Release {
     freshness: Freshness;
     /** Absent while readers follow the newest commit */
     release?: PinnedRelease;
+}
+
+/** What to remember. */
+export interface Remember {
+    facts?: NewFact[];
+    links?: MemoryLink[];
+    /** Whether a review is opened afterwards, unless one is open */
+    propose?: boolean;
 }
 
 /** The graph that no longer has a source. */
@@ -2077,6 +2208,8 @@ export interface Review {
     notAutomatic?: string;
     /** Absent if there are none and none are needed, and in lists */
     approvals?: Approvals;
+    /** Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows. */
+    standing: boolean;
 }
 
 /** A conflict, and the decision that applies to its present values. */
@@ -2099,7 +2232,7 @@ export interface ReviewConflictPage {
 
 /** What the merge of a review would do now, with its decisions. */
 export interface ReviewEffect {
-    /** The head of `from`; send it as `ifFrom` */
+    /** The newest merged commit of `from`; send it as `ifFrom` */
     fromCommit: string;
     /** The head of `into`; send it as `ifInto` */
     intoCommit: string;

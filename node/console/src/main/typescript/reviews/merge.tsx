@@ -1,6 +1,6 @@
 /** Whether the branch can be merged now, and the actions of the reviewer. */
 import { type ReactNode, useState } from "react";
-import { CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
+import { Bot, CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
 import type { Approvals, Review, ReviewEffect } from "../base/api";
 import { client, useCaller } from "../base/data";
 import { plural, short, totals } from "../base/format";
@@ -237,6 +237,12 @@ export function MergeCard({
             {mayMerge && effect.objection && (
                 <Gate tone="changed" icon={<CircleAlert />} title="Someone else has to merge">
                     {effect.objection}
+                </Gate>
+            )}
+            {review.standing && (
+                <Gate tone="muted" icon={<Bot />} title={`The memory of ${review.author}`}>
+                    This review covers its branch up to {short(effect.fromCommit)}, and rejecting it removes these rows
+                    from the agent's memory.
                 </Gate>
             )}
             {review.notAutomatic && (

@@ -21,19 +21,21 @@ const COMMITS = 8;
 const explanation = ({ title, message }: Review): string =>
     `${message}\n`.startsWith(`${title}\n`) ? message.slice(title.length).trim() : message;
 
-/** The commits of the branch that the target does not have. */
-function CommitCard({ graph, branch, ahead }: { graph: string; branch: string; ahead: number }) {
-    const commits =
+/** The commits of the branch that the target does not have, up to the reviewed one. Commit ids sort by time. */
+function CommitCard({ graph, branch, ahead, upTo }: { graph: string; branch: string; ahead: number; upTo: string }) {
+    const unmerged =
         useCommits(graph, branch)
             .data?.pages[0]?.commits.filter((each) => each.branch === branch)
             .slice(0, ahead) ?? [];
+    const commits = unmerged.filter((each) => each.commit <= upTo);
+    const later = unmerged.length - commits.length;
     const sum = (commit: Commit) => totals(commit.counts);
     return (
         commits.length > 0 && (
             <section className="card">
                 <h2>
                     Commits <span className="space" />
-                    <span className="muted">{count(ahead)}</span>
+                    <span className="muted">{count(ahead - later)}</span>
                 </h2>
                 {commits.slice(0, COMMITS).map((each) => (
                     <Link key={each.commit} to={{ view: "query", graph, at: each.commit }} className="commit-line">
@@ -235,6 +237,7 @@ function OpenReview({
                     graph={graph}
                     branch={review.from}
                     ahead={branches.find((each) => each.name === review.from)?.ahead ?? 0}
+                    upTo={seen.fromCommit}
                 />
             </aside>
         </div>

@@ -30,14 +30,11 @@ final class EndpointsTest {
     private static final Map<String, List<String>> WITHOUT_COMMAND =
             Map.of(
                     "for the views of the console",
-                            List.of(
-                                    "BEGIN_SESSION",
-                                    "WATCH_ALL",
-                                    "CHECK_QUERY",
-                                    "COMPARE",
-                                    "SLOW_QUERIES"),
+                    List.of("BEGIN_SESSION", "WATCH_ALL", "CHECK_QUERY", "COMPARE", "SLOW_QUERIES"),
+                    "agents use them through MCP",
+                    List.of("REMEMBER", "FORGET", "RECALL", "QUERY_MEMORY"),
                     "for other programs: nodes, probes, Prometheus, generators, consumers of changes",
-                            List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
+                    List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
 
     @Test
     void fewPathsAreSpelledOutsideOfApi() throws IOException {

@@ -20,6 +20,7 @@ tags:
   - {name: StoredQuery, description: "The queries that belong to a graph, and comparisons of their results."}
   - {name: Merge, description: "Three-way merges: of a branch, and to undo or repeat a commit."}
   - {name: Review, description: "Requests to merge a branch."}
+  - {name: Memory, description: "An open graph as the memory of agents. A caller who may write an unprotected `main` does so. Every other writer has a standing branch, which follows `main` and is merged by reviews."}
   - {name: Release, description: "Which commit the readers of a branch see."}
   - {name: Operation, description: "Background operations and their events."}
   - {name: Automation, description: "Dependent operations, schedules and webhooks."}
@@ -866,6 +867,82 @@ paths:
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ApproveReview"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory:
+    get:
+      tags: [Memory]
+      operationId: showMemory
+      description: "Where the caller's facts go."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Memory"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    put:
+      tags: [Memory]
+      operationId: prepareMemory
+      description: "Declares the indexes of a memory on `main`. Otherwise each agent declares them on its branch, and its first review has them."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Memory"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory/remember:
+    post:
+      tags: [Memory]
+      operationId: remember
+      description: "Adds facts, entities and links as one commit."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Remember"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryWrite"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory/forget:
+    post:
+      tags: [Memory]
+      operationId: forget
+      description: "Deletes facts, entities and links as one commit. The history keeps them."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Forget"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryWrite"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory/recall:
+    post:
+      tags: [Memory]
+      operationId: recall
+      description: "Finds facts among the caller's own and those of `main`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Recall"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Recalled"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory/query:
+    post:
+      tags: [Memory]
+      operationId: queryMemory
+      description: "Runs a Cypher query that only reads, on the state that a recall sees. It returns at most 100 rows."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryQuery"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryRows"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/memory/propose:
+    post:
+      tags: [Memory]
+      operationId: propose
+      description: "Opens or updates the review of the caller's standing branch, if the branch has anything new."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Propose"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryProposal"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/release:
     get:
@@ -2555,10 +2632,11 @@ components:
         at: {type: string, description: "A view. Default: `main`."}
       additionalProperties: false
     CloseReview:
-      description: "The reason for a review that ends without a merge."
+      description: "A request to end a review without a merge."
       type: object
       properties:
         reason: {type: string, maxLength: 2000}
+        ifFrom: {type: string, description: "The request is refused if the review has another `commit`. It is needed to reject the review of a standing branch that was updated."}
       additionalProperties: false
     Cluster:
       description: "A cluster with its members."
@@ -2899,6 +2977,15 @@ components:
         allowed: {type: boolean}
         rule: {type: string, description: "The first one that grants it"}
         reason: {type: string, description: "A sentence, also about the protection of the branch"}
+    Fact:
+      description: "A fact with the time and the actor of the commit that wrote it."
+      type: object
+      required: [id, text]
+      properties:
+        id: {type: string}
+        text: {type: string}
+        at: {type: string, format: date-time}
+        author: {type: string, description: "Absent if that is the caller"}
     Feed:
       description: "A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page."
       type: object
@@ -2939,6 +3026,15 @@ components:
       required: [transfers]
       properties:
         transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
+    Forget:
+      description: "What to forget. An unknown id, name or link fails the request."
+      type: object
+      properties:
+        facts: {type: array, items: {type: string}, maxItems: 100, description: Ids}
+        entities: {type: array, items: {type: string}, maxItems: 100, description: "Names; the facts about them go too"}
+        links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
+        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards, unless one is open"}
+      additionalProperties: false
     Fork:
       description: "A request to fork a graph."
       type: object
@@ -3215,7 +3311,7 @@ components:
       type: object
       required: [rows, dependents, changes]
       properties:
-        commit: {type: string, description: "The new head of the merged branch; absent if there are dependents that were not allowed to go"}
+        commit: {type: string, description: "The `ifFrom` for the merge of the rest; absent if there are dependents that were not allowed to go"}
         rows: {type: integer, description: "With the dependents"}
         dependents: {type: integer}
         changes: {type: array, items: {type: string}, description: "The first 100 dependents, a line each"}
@@ -3317,6 +3413,68 @@ components:
       properties:
         node: {type: string}
         generation: {type: integer, description: "How often its key was replaced"}
+    Memory:
+      description: "A memory as one caller uses it: `(:Fact {text})-[:ABOUT]->(:Entity {name})`, and links between entities."
+      type: object
+      required: [graph, reviewed]
+      properties:
+        graph: {type: string}
+        branch: {type: string, description: "Which the caller writes; absent if it may only read"}
+        reviewed: {type: boolean, description: "Whether that is a standing branch"}
+    MemoryLink:
+      description: "A relationship between two entities, by their names."
+      type: object
+      required: [from, type, to]
+      properties:
+        from: {type: string}
+        type: {type: string}
+        to: {type: string}
+      additionalProperties: false
+    MemoryNotice:
+      description: "A decision of a reviewer. Exactly one response has it, and a proposal without a message has none."
+      type: object
+      required: [kind, review, actor, reason, rows, changes]
+      properties:
+        kind: {type: string, enum: [left-out, rejected, returned]}
+        review: {type: string}
+        actor: {type: string}
+        reason: {type: string}
+        rows: {type: integer, description: "That have left the caller's branch or returned to it"}
+        changes: {type: array, items: {type: string}, description: "The first of them as they were proposed, a line each"}
+    MemoryProposal:
+      description: "The review of a standing branch."
+      type: object
+      required: [notices]
+      properties:
+        review: {type: string, description: "Absent if there is nothing to merge"}
+        state: {type: string, enum: [open, returned, merged, closed], description: "`merged` if a rule has accepted it"}
+        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
+    MemoryQuery:
+      description: "A query of a memory."
+      type: object
+      required: [cypher]
+      properties:
+        cypher: {type: string, maxLength: 65536}
+      additionalProperties: false
+    MemoryRows:
+      description: "The result of a query of a memory."
+      type: object
+      required: [result, notices, warnings]
+      properties:
+        result: {$ref: "#/components/schemas/QueryResult"}
+        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
+        warnings: {type: array, items: {type: string}}
+    MemoryWrite:
+      description: "The result of remembering or forgetting."
+      type: object
+      required: [ids, known, deleted, notices, warnings]
+      properties:
+        ids: {type: array, items: {type: string}, description: "Of the given facts, in their order"}
+        known: {type: array, items: {type: string}, description: "Those of these ids whose text was there before"}
+        deleted: {type: array, items: {type: string}, description: "The element ids of the deleted nodes, at most 100; an erasure takes them"}
+        proposal: {$ref: "#/components/schemas/MemoryProposal", description: "If the request has opened a review"}
+        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
+        warnings: {type: array, items: {type: string}}
     Merge:
       description: "A request to merge a branch into another one."
       type: object
@@ -3406,6 +3564,15 @@ components:
         ifHead: {type: string, description: "The write is refused if the branch has another head"}
         message: {type: string, maxLength: 4096}
         return: {type: string, enum: [diff]}
+      additionalProperties: false
+    NewFact:
+      description: "A fact to remember. A text that is known adds nothing."
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 2000}
+        about: {type: array, items: {type: string}, maxItems: 20, description: "The names of entities, which are created if they are missing"}
+        replaces: {type: array, items: {type: string}, maxItems: 20, description: "The ids of facts, which are deleted"}
       additionalProperties: false
     NodeAt:
       description: "A node at a commit."
@@ -3673,6 +3840,12 @@ components:
         type: {type: string}
         nullable: {type: boolean}
         description: {type: string}
+    Propose:
+      description: "A request for a review."
+      type: object
+      properties:
+        message: {type: string, maxLength: 2000, description: "For the reviewer. With one, a returned review is opened again although nothing is new."}
+      additionalProperties: false
     ProposedGraph:
       description: "The open graph that some files describe."
       type: object
@@ -3891,6 +4064,26 @@ components:
       properties:
         ranges: {type: array, items: {$ref: "#/components/schemas/Range"}}
         groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
+    Recall:
+      description: "A request for facts. Without `query`, the newest ones."
+      type: object
+      properties:
+        query: {type: string, maxLength: 2000}
+        about: {type: array, items: {type: string}, maxItems: 20, description: "Only facts about one of these entities, in any case"}
+        limit: {type: integer, minimum: 1, maximum: 100, default: 10}
+        at: {type: string, description: "A time, on the caller's own branch"}
+        wordsOnly: {type: boolean, description: "Whether the embedding model is not used"}
+      additionalProperties: false
+    Recalled:
+      description: "Facts, the best first."
+      type: object
+      required: [facts, entities, links, notices, warnings]
+      properties:
+        facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+        entities: {type: array, items: {type: string}, description: "Those of the facts; without a query or `about`, those with the most facts"}
+        links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, description: "Of these entities"}
+        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
+        warnings: {type: array, items: {type: string}}
     Reconcile:
       description: "A request to compare registry, cells and volumes."
       type: object
@@ -3906,6 +4099,14 @@ components:
         branch: {type: string}
         freshness: {$ref: "#/components/schemas/Freshness"}
         release: {$ref: "#/components/schemas/PinnedRelease", description: "Absent while readers follow the newest commit"}
+    Remember:
+      description: "What to remember."
+      type: object
+      properties:
+        facts: {type: array, items: {$ref: "#/components/schemas/NewFact"}, maxItems: 100}
+        links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
+        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards, unless one is open"}
+      additionalProperties: false
     RemovedSource:
       description: "The graph that no longer has a source."
       type: object
@@ -3986,7 +4187,7 @@ components:
     Review:
       description: "A request to merge a branch, which waits for a caller who may."
       type: object
-      required: [id, graph, from, into, title, message, author, createdAt, commit, state]
+      required: [id, graph, from, into, title, message, author, createdAt, commit, state, standing]
       properties:
         id: {type: string}
         graph: {type: string}
@@ -4007,6 +4208,7 @@ components:
         leftOut: {type: array, items: {$ref: "#/components/schemas/LeftOut"}, description: "What reviewers have taken out of the branch; absent in lists"}
         notAutomatic: {type: string, description: "Why the rule of `into` has not merged it"}
         approvals: {$ref: "#/components/schemas/Approvals", description: "Absent if there are none and none are needed, and in lists"}
+        standing: {type: boolean, description: "Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows."}
     ReviewConflict:
       description: "A conflict, and the decision that applies to its present values."
       type: object
@@ -4030,7 +4232,7 @@ components:
       type: object
       required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries]
       properties:
-        fromCommit: {type: string, description: "The head of `from`; send it as `ifFrom`"}
+        fromCommit: {type: string, description: "The newest merged commit of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
         decisions: {type: string, description: "A digest of the changes and the stored decisions; send it as `ifDecisions`"}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of rows that queries read differently afterwards, by type"}

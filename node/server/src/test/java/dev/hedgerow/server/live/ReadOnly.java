@@ -17,6 +17,8 @@ public final class ReadOnly {
                     "/v1/queries/{id}",
                     "/v1/graphs/{graph}/find",
                     "/v1/graphs/{graph}/search",
+                    "/v1/graphs/{graph}/memory/recall",
+                    "/v1/graphs/{graph}/memory/query",
                     "/v1/graphs/{graph}/merge/preview",
                     "/v1/graphs/{graph}/revert/preview",
                     "/v1/graphs/{graph}/cherry-pick/preview",
@@ -34,6 +36,8 @@ public final class ReadOnly {
     public static final Set<String> REPEATABLE =
             Set.of(
                     "/v1/graphs/{graph}/lock",
+                    "/v1/graphs/{graph}/memory",
+                    "/v1/graphs/{graph}/memory/propose",
                     "/v1/graphs/{graph}/schedules/{name}",
                     "/v1/graphs/{graph}/schedules/{name}/pause",
                     "/v1/graphs/{graph}/schedules/{name}/resume",

@@ -83,6 +83,7 @@ public final class Requests {
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
         bodies.put(graph + "/warm", "");
         automation(bodies);
+        memory(bodies, graph + "/memory");
         transfers(bodies, graph);
         fleet(bodies);
         bodies.put(graph + "/compact", "");
@@ -116,6 +117,20 @@ public final class Requests {
 
     private static Map<String, Object> town(String code) {
         return Map.of("type", "Town", "data", Map.of("code", code));
+    }
+
+    private static void memory(Map<String, Object> bodies, String memory) {
+        bodies.put("PUT /v1/graphs/{graph}/memory", "");
+        bodies.put(memory + "/remember", fact("Anna likes tea."));
+        bodies.put(memory + "/forget", Map.of("entities", List.of("Anna")));
+        bodies.put(memory + "/recall", Map.of());
+        bodies.put(memory + "/query", Map.of("cypher", "MATCH (f:Fact) RETURN f"));
+        bodies.put(memory + "/propose", Map.of());
+    }
+
+    /** A request to remember one fact about Anna. */
+    public static Map<String, Object> fact(String text) {
+        return Map.of("facts", List.of(Map.of("text", text, "about", List.of("Anna"))));
     }
 
     private static void automation(Map<String, Object> bodies) {

@@ -102,6 +102,7 @@ class IdempotencyTest {
                 Map.of("from", "new"),
                 Map.of("from", "old"));
         duplicates(writes, graph);
+        memory(writes, graph + "/memory");
         reviews(writes, graph, towns);
         restore(writes, graph, towns);
         history(writes, graph, towns);
@@ -325,6 +326,23 @@ class IdempotencyTest {
         writes.put(
                 "POST /v1/graphs/{graph}/gq/store",
                 new Write(towns + "/gq/store", Requests.GQ, towns + "/gq/store", another));
+    }
+
+    private void memory(Map<String, Write> writes, String route) {
+        String memory = "/v1/graphs/memory/memory";
+        server.post("/v1/graphs", Map.of("name", "memory"));
+        put(
+                writes,
+                route + "/remember",
+                memory + "/remember",
+                Requests.fact("Anna likes tea."),
+                Requests.fact("Anna likes coffee."));
+        put(
+                writes,
+                route + "/forget",
+                memory + "/forget",
+                Map.of("entities", List.of("Anna")),
+                Map.of("entities", List.of("Ben")));
     }
 
     private void duplicates(Map<String, Write> writes, String graph) {
@@ -596,6 +614,10 @@ class IdempotencyTest {
         if (json.has("quietMs")) {
             // the first load of a source runs meanwhile
             json.remove(List.of("behind", "operation", "types", "history"));
+        }
+        if (json.has("notices")) {
+            // a memory answers a repetition from the present state
+            json.remove(List.of("known", "deleted"));
         }
         if (json.has("heartbeatAt")) {
             // a heartbeat of the cell can arrive meanwhile

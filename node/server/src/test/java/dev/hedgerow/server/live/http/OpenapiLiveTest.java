@@ -1,5 +1,6 @@
 package dev.hedgerow.server.live.http;
 
+import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.SystemTier;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -104,7 +106,7 @@ class OpenapiLiveTest {
     void everyWriteIsDescribedWithItsIdempotencyKey() {
         for (HttpRoute route : server.routes()) {
             boolean write =
-                    route.path().matches(".*/(query|run)")
+                    route.path().matches(".*(\\{graph}/query|/run)")
                             || !(route.method().equals("GET")
                                     || ReadOnly.ROUTES.contains(route.path())
                                     || ReadOnly.REPEATABLE.contains(route.path()));
@@ -213,6 +215,7 @@ class OpenapiLiveTest {
             branches();
             imports();
             queries();
+            memory();
             automation();
             sources();
             access();
@@ -402,6 +405,29 @@ class OpenapiLiveTest {
             server.post("/v1/graphs", Map.of("name", "open"));
             server.post("/v1/graphs/open/branches", Map.of("name", "try"));
             recorded("unifyDuplicates", server.post("/v1/graphs/open/merge/unify", merge));
+        }
+
+        private void memory() {
+            String graph = "/v1/graphs/memory";
+            String memory = graph + "/memory";
+            server.post("/v1/graphs", Map.of("name", "memory"));
+            recorded("prepareMemory", ok(server.ask(server.token(), "PUT", memory, null)));
+            server.ask(server.token(), "PUT", graph + "/branches/main", Map.of("protected", true));
+            recorded("showMemory", ok(server.get(memory)));
+            String agent =
+                    server.post(
+                                    "/v1/tokens",
+                                    Map.of("name", "robin", "right", "write", "branches", "agent/"))
+                            .text("token");
+            BiFunction<String, Object, LiveServer.Answer> post =
+                    (action, body) -> ok(server.ask(agent, "POST", memory + "/" + action, body));
+            recorded("remember", post.apply("remember", Requests.fact("Anna likes tea.")));
+            String review = recorded("propose", post.apply("propose", Map.of())).text("review");
+            // the next answer has a notice
+            ok(server.post(graph + "/reviews/" + review + "/return", Map.of("message", "Which?")));
+            recorded("recall", post.apply("recall", Map.of("query", "tea")));
+            recorded("queryMemory", post.apply("query", Map.of("cypher", "MATCH (f) RETURN f")));
+            recorded("forget", post.apply("forget", Map.of("entities", List.of("Anna"))));
         }
 
         private void sources() {
