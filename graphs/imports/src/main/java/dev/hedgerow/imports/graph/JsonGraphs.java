@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,18 +24,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The file of the MCP reference server for memory, and the node-link JSON of NetworkX and D3. */
 public final class JsonGraphs {
-    private static final String MEMORY = "Memory";
+    private static final String ENTITY = "Entity";
+    private static final String ABOUT = "ABOUT";
     private static final String NODES = "nodes";
     private static final Set<String> ARRAYS = Set.of(NODES, "links", "edges");
 
     private JsonGraphs() {}
 
     /**
-     * The graph is the one that Neo4j's MCP server for memory keeps. The reference server does not
-     * check the ends of a relation.
+     * The graph is a memory for agents: {@code (:Fact {text})-[:ABOUT]->(:Entity {name})}, and
+     * links between entities. The reference server does not check the ends of a relation.
      */
     public static void memory(List<GraphFile> files, GraphSink sink) {
-        sink.imply(name -> Optional.of(new GraphSink.Implied(MEMORY, Map.of("name", name))));
+        sink.imply(name -> Optional.of(new GraphSink.Implied(ENTITY, Map.of("name", name))));
         for (GraphFile file : files) {
             sink.begin(file)
                     .rows(
@@ -47,21 +49,11 @@ public final class JsonGraphs {
                                         : row.values().containsKey("relationType")
                                                 ? "relation"
                                                 : "entity") {
-                                    case "entity" -> {
-                                        Map<String, @Nullable Object> properties =
-                                                line.without("entityType");
-                                        properties.put("type", line.text("entityType"));
-                                        sink.node(
-                                                line.text("name"),
-                                                Stream.of(line.text("entityType"), MEMORY)
-                                                        .filter(each -> !each.isEmpty())
-                                                        .toList(),
-                                                properties);
-                                    }
+                                    case "entity" -> entity(line, sink);
                                     case "relation" ->
                                             sink.relationship(
                                                     line.text("from"),
-                                                    line.text("relationType"),
+                                                    linkType(line.text("relationType")),
                                                     line.text("to"),
                                                     line.without(
                                                             "type", "from", "to", "relationType"));
@@ -71,6 +63,28 @@ public final class JsonGraphs {
                                 }
                             });
         }
+    }
+
+    /**
+     * An observation has no subject, and a fact is recalled alone, so its text names the entity.
+     */
+    private static void entity(Members line, GraphSink sink) {
+        String name = line.text("name");
+        Map<String, @Nullable Object> properties = line.without("entityType", "observations");
+        properties.put("type", line.text("entityType"));
+        sink.node(name, List.of(ENTITY), properties);
+        List<String> observations = line.texts("observations").stream().distinct().toList();
+        for (int i = 0; i < observations.size(); i++) {
+            String fact = GraphSink.scoped(name, i);
+            sink.node(fact, List.of("Fact"), Map.of("text", name + ": " + observations.get(i)));
+            sink.relationship(fact, ABOUT, name, Map.of());
+        }
+    }
+
+    /** The type as a memory spells it, or its tools could not forget the link. */
+    private static String linkType(String relation) {
+        String type = relation.strip().replaceAll("\\s+", "_").toUpperCase(Locale.ROOT);
+        return type.equals(ABOUT) ? "IS_ABOUT" : type;
     }
 
     /** Whether the first element of an array of nodes or links is in the top level of the file. */
