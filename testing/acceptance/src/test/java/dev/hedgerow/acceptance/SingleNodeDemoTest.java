@@ -48,7 +48,7 @@ final class SingleNodeDemoTest {
 
     @Test
     @LongTier
-    void ruleCheckAndPersonDecideAboutTheChangesOfThreeAgents() {
+    void secondAgentRecallsWhatAPersonHasAccepted() {
         PackagedCommand.Result demo =
                 new PackagedCommand(PackagedNode.distribution(), folder)
                         .run(Map.of(), "demo", "--agent");
@@ -56,12 +56,12 @@ final class SingleNodeDemoTest {
         assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
         assertThat(demo.out())
                 .containsSubsequence(
-                        "by the rule of main",
-                        "It fails the checks: No card numbers",
-                        "[- on paper,-]{+ as PDF by e-mail,+}",
-                        "An allergy is never out of date",
-                        "not to the office",
-                        "walnuts");
+                        "Wren's first conversation",
+                        "→ nothing",
+                        "merged without the card number",
+                        "by robin: Grace is allergic to walnuts.",
+                        "Reason: Never store card numbers",
+                        "as PDF by e-mail. (replaces ");
     }
 
     @Test

@@ -2,14 +2,12 @@ package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.ChangeView;
-import dev.hedgerow.api.GraphEndpoints;
-import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.PageRequest;
-import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
-import dev.hedgerow.api.Rules;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
@@ -18,77 +16,28 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The steps of {@code hedgerow demo --agent}: three scripted agents keep the memory of a support
- * desk over MCP. A rule merges one change, a check stops another, and a person accepts a part of
- * the third.
+ * The steps of {@code hedgerow demo --agent}: two scripted agents of a support desk have two
+ * conversations each, with the tools of a memory. Between them, a person accepts a part of what one
+ * has learnt.
  */
 final class AgentScript {
-    /** What the node embeds with, unless its environment names another model. */
-    static final String MODEL = "Xenova/all-MiniLM-L6-v2";
-
     private static final String GRAPH = "memory";
-    private static final String CHECK =
-            "MATCH (f:Fact) WHERE f.text =~ '.*([0-9]{4} ?){4}.*' RETURN f.title";
-    private static final String REMEMBER =
-            """
-            UNWIND $facts AS f CALL hedgerow.embed(f[2]) YIELD vector
-            MERGE (c:Customer {name: f[0]}) MERGE (n:Fact {title: f[1]})
-            ON CREATE SET n.uuid = randomUUID(), n.created_at = datetime()
-            SET n.text = f[2], n.embedding = vector MERGE (n)-[:ABOUT]->(c)\
-            """;
-    private static final String RECALL =
-            """
-            CALL hedgerow.embed($question) YIELD vector MATCH (f:Fact)
-            RETURN f.text AS fact ORDER BY vector.similarity.cosine(f.embedding, vector) DESC LIMIT 1\
-            """;
-    private static final List<List<String>> KNOWN =
-            List.of(
-                    List.of(
-                            "Ada Byron",
-                            "Ada's invoices",
-                            "Ada wants her invoices on paper, at the end of the month."),
-                    List.of(
-                            "Grace Hopper",
-                            "Grace's allergy",
-                            "Grace is allergic to walnuts, so her gift boxes must not contain any."),
-                    List.of(
-                            "Alan Turing",
-                            "Alan's bicycle",
-                            "Alan has ordered a second chain for his bicycle."));
-    private static final List<List<String>> DELIVERIES =
-            List.of(
-                    List.of(
-                            "Ada Byron",
-                            "Ada's deliveries",
-                            "Her parcels go to the workshop in Marylebone, not to the office."));
-    private static final List<List<String>> CARD =
-            List.of(
-                    List.of(
-                            "Alan Turing",
-                            "Alan's payment",
-                            "Alan pays with the card 4111 1111 1111 1111, which expires in March."));
-    private static final List<List<String>> CALLS =
-            List.of(
-                    List.of(
-                            "Ada Byron",
-                            "Ada's invoices",
-                            "Ada wants her invoices as PDF by e-mail, at the end of the month."),
-                    List.of(
-                            "Katherine Johnson",
-                            "Katherine's refund",
-                            "Katherine was refunded for a delivery that came three days late."));
+    private static final String CARD = "Ada pays with the card 4111 1111 1111 1111.";
+    private static final String ALLERGY = "Is Grace allergic to anything?";
 
     private final DemoOutput demoOutput;
     private final Environment environment;
     private final HedgerowClient person;
     private final GraphClient graph;
+
+    /** The id of the newest review. */
+    private String proposed = "";
 
     AgentScript(DemoOutput demoOutput, Environment environment, HedgerowClient person) {
         this.demoOutput = demoOutput;
@@ -98,26 +47,17 @@ final class AgentScript {
     }
 
     void run() {
-        demoOutput.step("Create a memory; the first embedding downloads the model", this::create);
-        demoOutput.step("Protect main, with a check and a rule for small changes", this::protect);
+        demoOutput.step("Create a memory whose main branch only reviews change", this::create);
+        demoOutput.step("Robin's first conversation: it remembers three facts", this::learn);
         demoOutput.step(
-                "Robin adds a harmless fact, which merges itself",
-                () ->
-                        require(
-                                propose("robin", DELIVERIES, "Where Ada's parcels go")
-                                        .state()
-                                        .equals("merged")));
+                "Wren's first conversation: nobody has accepted them yet",
+                () -> require(new Conversation("wren").recall(ALLERGY).isEmpty()));
+        demoOutput.step("A person leaves one fact out, and merges the rest", this::acceptInPart);
         demoOutput.step(
-                "Wren stores a card number, which fails the check",
-                () -> require(propose("wren", CARD, "How Alan pays").notAutomatic().isPresent()));
+                "Wren's second conversation: it recalls what Robin has learnt",
+                () -> require(!new Conversation("wren").recall(ALLERGY).isEmpty()));
         demoOutput.step(
-                "Finch also deletes a fact, so a person accepts only a part", this::acceptInPart);
-        demoOutput.step(
-                "Every agent finds by meaning what was merged",
-                () -> {
-                    recall("Where should a package be shipped?");
-                    recall("Which food is dangerous for a customer?");
-                });
+                "Robin's second conversation: it hears why, and corrects a fact", this::correct);
         demoOutput.end();
     }
 
@@ -129,140 +69,47 @@ final class AgentScript {
     }
 
     private void create() {
-        var _ =
-                person.call(
-                        GraphEndpoints.CREATE_GRAPH,
-                        new dev.hedgerow.api.Graph.CreateGraph(
-                                GRAPH, Optional.empty(), Optional.empty(), Optional.empty()));
-        var _ =
-                graph.query(
-                        Query.builder(REMEMBER)
-                                .parameters(Map.of("facts", KNOWN))
-                                .message("What we knew on Monday")
-                                .timeout(Duration.ofMinutes(5))
-                                .build());
-        KNOWN.forEach(fact -> demoOutput.line(fact.getLast()));
-    }
-
-    private void protect() {
-        var _ =
-                graph.stored()
-                        .save(
-                                "main",
-                                "No card numbers",
-                                new GraphQuery.SaveGraphQuery(
-                                        CHECK,
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.of("check"),
-                                        Optional.empty()));
+        var _ = person.graphs().create(GRAPH);
+        var _ = person.call(MemoryEndpoints.PREPARE_MEMORY, new OfGraph(GRAPH));
         var _ = graph.protectBranch("main", new History.ChangeBranch(true, Optional.empty()));
-        var rule =
-                new Rules.MergeRule(
-                        10,
-                        Optional.of(0),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(List.of("Customer", "Fact", "ABOUT")));
-        var lifetime =
-                new Rules.Lifetime(
-                        Optional.of((int) Duration.ofDays(7).toSeconds()), Optional.of(true));
-        var _ =
-                person.call(
-                        ReviewEndpoints.CHANGE_RULES,
-                        new ReviewEndpoints.ChangeRulesRequest(
-                                GRAPH,
-                                new Rules.ChangeRules(
-                                        Optional.of(Map.of("main", rule)),
-                                        Optional.of(Map.of("agent/", lifetime)),
-                                        Optional.empty())));
-        demoOutput.line(
-                "No fact may have a card number. Up to 10 rows without a deletion merge themselves.");
-        demoOutput.line(
-                "A branch below agent/ ends with its merge, or after a week without a commit.");
+        demoOutput.line("Without a server: hedgerow mcp --memory --open ~/memory --as NAME");
     }
 
-    private McpMessages agent(String name) {
-        var request =
-                new Token.CreateToken(
-                        name,
-                        Optional.of("write"),
-                        Optional.of(List.of(GRAPH)),
-                        Optional.of("agent/"),
-                        Optional.empty(),
-                        Optional.empty());
-        return HedgerowClient.connect(
-                        person.address()
-                                .withToken(
-                                        person.call(AccessEndpoints.CREATE_TOKEN, request).token()),
-                        environment,
-                        Duration.ofSeconds(30))
-                .mcp();
-    }
-
-    private Review propose(String name, List<List<String>> facts, String message) {
-        return propose(
-                agent(name),
-                "agent/" + name,
-                List.of(Map.of("cypher", REMEMBER, "parameters", Map.of("facts", facts))),
-                message);
-    }
-
-    private Review propose(
-            McpMessages agent, String branch, List<Map<String, Object>> writes, String message) {
-        var _ = agent.call("start_branch", Map.of("graph", GRAPH, "name", branch));
-        for (Map<String, Object> write : writes) {
-            var arguments = new HashMap<>(write);
-            arguments.putAll(Map.of("graph", GRAPH, "branch", branch, "message", message));
-            require(agent.call("write", arguments).has("commit"));
-        }
-        JsonNode answer =
-                agent.call("merge", Map.of("graph", GRAPH, "from", branch, "message", message));
-        Review review = graph.review(answer.path("review").asString());
-        if (review.merged().isEmpty()) {
-            groups(review).forEach(group -> group.text().lines().forEach(demoOutput::line));
-        }
-        demoOutput.line(
-                review.merged()
-                        .map(commit ->
-                                "→ merged as %s by the %s"
-                                        .formatted(commit, review.endedBy().orElseThrow()))
-                        .orElseGet(() ->
-                                "→ waits for a person. " + review.notAutomatic().orElseThrow()));
-        return review;
-    }
-
-    private List<ChangeView.Group> groups(Review review) {
-        return person.call(
-                        ReviewEndpoints.LIST_REVIEW_GROUPS,
-                        new ReviewEndpoints.ListReviewGroupsRequest(
-                                GRAPH,
-                                review.id(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                PageRequest.FIRST))
-                .groups();
+    private void learn() {
+        var robin = new Conversation("robin");
+        robin.remember("Ada wants her invoices on paper.", "Ada", List.of());
+        robin.remember(CARD, "Ada", List.of());
+        robin.remember("Grace is allergic to walnuts.", "Grace", List.of());
+        robin.propose("The calls of Monday");
     }
 
     private void acceptInPart() {
-        McpMessages agent = agent("finch");
-        Review review =
-                propose(
-                        agent,
-                        "agent/finch",
-                        List.of(
-                                Map.of("cypher", REMEMBER, "parameters", Map.of("facts", CALLS)),
-                                Map.of(
-                                        "cypher",
-                                        "MATCH (f:Fact) WHERE f.text CONTAINS 'allergic' DETACH DELETE f")),
-                        "The calls of Tuesday");
+        Review review = graph.review(proposed);
+        List<ChangeView.Group> groups =
+                person.call(
+                                ReviewEndpoints.LIST_REVIEW_GROUPS,
+                                new ReviewEndpoints.ListReviewGroupsRequest(
+                                        GRAPH,
+                                        review.id(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        PageRequest.FIRST))
+                        .groups();
+        groups.forEach(group -> group.text().lines().forEach(demoOutput::line));
         var leaveOut =
                 new Review.LeaveOut(
-                        List.of(groups(review).getFirst().id()),
+                        groups.stream()
+                                .filter(group ->
+                                        group.text()
+                                                .lines()
+                                                .limit(1)
+                                                .anyMatch(line -> line.contains(CARD)))
+                                .map(ChangeView.Group::id)
+                                .toList(),
                         review.commit(),
                         review.effect().map(Review.Effect::decisions),
-                        Optional.of("An allergy is never out of date"),
-                        Optional.empty());
+                        Optional.of("Never store card numbers"),
+                        Optional.of(true));
         Optional<String> rest =
                 person.call(
                                 ReviewEndpoints.LEAVE_OUT,
@@ -276,26 +123,73 @@ final class AgentScript {
                         Optional.empty(),
                         Optional.empty());
         demoOutput.line(
-                "The person leaves the deletion out, and merges the rest as "
+                "→ merged without the card number as "
                         + graph.mergeReview(review.id(), merge, _ -> {}).commit());
-        JsonNode left =
-                agent.call("reviews", Map.of("graph", GRAPH, "review", review.id()))
-                        .at("/reviews/0/leftOut/0");
-        demoOutput.line(
-                "Finch reads: %s rows were left out: %s"
-                        .formatted(left.path("rows"), left.path("reason").asString()));
     }
 
-    private void recall(String question) {
-        String fact =
-                String.valueOf(
-                        graph.query(
-                                        Query.builder(RECALL)
-                                                .parameters(Map.of("question", question))
-                                                .build())
-                                .rows()
-                                .getFirst()
-                                .getFirst());
-        demoOutput.line("%s → %s".formatted(question, fact));
+    private void correct() {
+        var robin = new Conversation("robin");
+        List<String> facts = robin.recall("How does Ada pay her invoices?");
+        require(facts.size() == 1);
+        String id = facts.getFirst().split(" ", 2)[0];
+        robin.remember("Ada wants her invoices as PDF by e-mail.", "Ada", List.of(id));
+        robin.propose("The calls of Tuesday");
+    }
+
+    /** Prints the calls of an agent. It has a new token, and nothing else of earlier ones. */
+    private final class Conversation {
+        private final McpMessages tools;
+
+        Conversation(String agent) {
+            var request =
+                    new Token.CreateToken(
+                            agent,
+                            Optional.of("write"),
+                            Optional.of(List.of(GRAPH)),
+                            Optional.of("agent/"),
+                            Optional.empty(),
+                            Optional.empty());
+            Optional<String> token = person.call(AccessEndpoints.CREATE_TOKEN, request).token();
+            this.tools =
+                    HedgerowClient.connect(
+                                    person.address().withToken(token),
+                                    environment,
+                                    Duration.ofSeconds(30))
+                            .memoryTools(GRAPH);
+        }
+
+        void remember(String text, String about, List<String> replaces) {
+            var fact = Map.of("text", text, "about", List.of(about), "replaces", replaces);
+            require(tools.call("remember", Map.of("facts", List.of(fact))).has("ids"));
+            demoOutput.line(
+                    "remember  "
+                            + text
+                            + (replaces.isEmpty()
+                                    ? ""
+                                    : " (replaces %s)".formatted(replaces.getFirst())));
+        }
+
+        /** Returns the lines of the facts. */
+        List<String> recall(String question) {
+            JsonNode answer = tools.call("recall", Map.of("query", question));
+            require(answer.has("facts"));
+            List<String> facts = answer.get("facts").valueStream().map(JsonNode::asString).toList();
+            demoOutput.line("recall    " + question);
+            (facts.isEmpty() ? List.of("nothing") : facts)
+                    .forEach(line -> demoOutput.line("        → " + line));
+            answer.path("notices")
+                    .valueStream()
+                    .flatMap(notice -> notice.asString().lines())
+                    .forEach(line -> demoOutput.line("        ! " + line));
+            return facts;
+        }
+
+        void propose(String message) {
+            proposed =
+                    tools.call("propose", Map.of("message", message)).path("review").asString("");
+            require(!proposed.isEmpty());
+            demoOutput.line("propose   " + message);
+            demoOutput.line("        → %s waits for a person".formatted(proposed));
+        }
     }
 }

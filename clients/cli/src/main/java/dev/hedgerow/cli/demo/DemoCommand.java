@@ -57,7 +57,7 @@ public final class DemoCommand {
             @Option(
                             names = "--agent",
                             description =
-                                    "Show three agents whose changes a rule, a check and a person decide; downloads a model of 90 MB")
+                                    "Show two agents that share a memory, and a person who reviews it")
                     boolean agent,
             @Option(
                             names = "--fleet",

@@ -10,7 +10,6 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** One node, which is killed and started again in the last step. */
 final class SingleNode implements DemoNodes {
@@ -29,9 +28,6 @@ final class SingleNode implements DemoNodes {
 
     /** Prepares the node for {@link AgentScript}. */
     void forAgents() {
-        if (!System.getenv().containsKey("HEDGEROW_EMBEDDING_MODELS")) {
-            process.addFlags(List.of("--embedding-models", AgentScript.MODEL));
-        }
         example = "memory \"MATCH (f:Fact) RETURN f.text\"";
     }
 
