@@ -1,5 +1,5 @@
 /**
- * Takes the screenshots in docs/images from a real server with the flights example and the memory of the agents' demo.
+ * Takes the screenshots in docs/images from a real server with the flights example, and from a memory in a directory.
  * After `./hedgerow build`, run `npm ci && npm run pictures` here. CHROMIUM can name the browser.
  */
 import { execFileSync, spawn } from "node:child_process";
@@ -19,6 +19,14 @@ RETURN a, r, b, r.flights AS flights ORDER BY flights DESC`;
 const remember = (customer, title, text) =>
     `CALL hedgerow.embed("${text}") YIELD vector MERGE (c:Customer {name: "${customer}"}) MERGE (n:Fact {title: "${title}"})
     ON CREATE SET n.uuid = randomUUID(), n.created_at = datetime() SET n.text = "${text}", n.embedding = vector MERGE (n)-[:ABOUT]->(c)`;
+const KNOWN = [
+    remember("Ada Byron", "Ada's invoices", "Ada wants her invoices on paper, at the end of the month."),
+    remember(
+        "Grace Hopper",
+        "Grace's allergy",
+        "Grace is allergic to walnuts, so her gift boxes must not contain any.",
+    ),
+];
 const CALLS = [
     remember("Ada Byron", "Ada's invoices", "Ada wants her invoices as PDF by e-mail, at the end of the month."),
     remember(
@@ -28,24 +36,34 @@ const CALLS = [
     ),
     "MATCH (f:Fact) WHERE f.text CONTAINS 'allergic' DETACH DELETE f",
 ];
+/** What the agent of docs/tutorial/memory.md remembers. */
+const LEARNT = {
+    facts: [
+        { text: "Ada wants her invoices as PDF by e-mail.", about: ["Ada"] },
+        { text: "Ada pays with the card 4111 1111 1111 1111.", about: ["Ada"] },
+        { text: "Grace is allergic to walnuts.", about: ["Grace"] },
+    ],
+    links: [{ from: "Ada", type: "WORKS_WITH", to: "Grace" }],
+};
 
-const data = await mkdtemp(join(tmpdir(), "hedgerow-pictures-"));
-execFileSync(HEDGEROW, ["demo", "--agent", "--exit", "--data", data]);
-const server = spawn(HEDGEROW, ["up", "--port", "0", "--data", data, "--embedding-models", "Xenova/all-MiniLM-L6-v2"], {
-    stdio: ["ignore", "pipe", "inherit"],
-});
+const folder = await mkdtemp(join(tmpdir(), "hedgerow-pictures-"));
+const data = join(folder, "data");
+const started = [];
 const hedgerow = (...words) =>
     execFileSync(HEDGEROW, [...words, "--data", data], { cwd: join(ROOT, "examples/flights"), encoding: "utf8" });
 
-async function signInLink() {
+/** Starts a command that keeps running, and returns its sign-in link once it has printed the text `ready`. */
+async function start(ready, ...words) {
+    const command = spawn(HEDGEROW, words, { stdio: ["ignore", "pipe", "inherit"] });
+    started.push({ command, ended: once(command, "exit") });
     let link;
-    for await (const line of createInterface({ input: server.stdout })) {
-        link ??= line.match(/console at (\S+)/)?.[1];
-        if (line.includes("listening on")) {
+    for await (const line of createInterface({ input: command.stdout })) {
+        link ??= line.match(/\S+#code=\S+/)?.[0];
+        if (line.includes(ready)) {
             return link;
         }
     }
-    throw new Error("The server did not start");
+    throw new Error(`hedgerow ${words[0]} did not start`);
 }
 
 function loadFlights() {
@@ -54,11 +72,16 @@ function loadFlights() {
     hedgerow("load", "flights", "--null", "NA", "--node", "Airport=airports.csv", "--edge", routes, "-m", "Flights");
 }
 
-/** The review of the third agent of `hedgerow demo --agent`, as it was before the person decided. */
-function proposeAgain() {
-    const reviews = JSON.parse(hedgerow("review", "list", "memory", "--all", "-o", "json"));
-    const undo = hedgerow("review", "undo", "memory", reviews.find((each) => each.from === "agent/finch").id);
-    hedgerow("review", "merge", "memory", undo.match(/rv_\w+$/m)[0]);
+/** An agent changes, adds and deletes facts, which the rule of main leaves to a person. */
+function propose() {
+    hedgerow("graph", "create", "memory");
+    for (const cypher of KNOWN) {
+        hedgerow("query", "memory", cypher, "--timeout", "300");
+    }
+    const cards = "MATCH (f:Fact) WHERE f.text =~ '.*([0-9]{4} ?){4}.*' RETURN f.title";
+    hedgerow("check", "add", "memory", "No card numbers", cards);
+    hedgerow("branch", "protect", "memory", "main");
+    hedgerow("rule", "merge", "memory", "main", "--rows", "10");
     const token = hedgerow("token", "create", "finch", "--right", "write", "--branches", "agent/").match(/hg_\S+/)[0];
     const agent = (...words) => hedgerow(...words, "--token", token);
     agent("branch", "create", "memory", "agent/finch");
@@ -90,17 +113,42 @@ async function photograph(browser, link, review) {
     await save("review.png");
 }
 
+async function photographMemory(browser) {
+    const open = ["--open", join(folder, "memory")];
+    const call = { jsonrpc: "2.0", id: 1, method: "tools/call", params: { name: "remember", arguments: LEARNT } };
+    execFileSync(HEDGEROW, ["mcp", "--memory", ...open, "--as", "robin"], { input: JSON.stringify(call) });
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: "dark" });
+    const save = (name) => page.screenshot({ path: join(ROOT, "docs/images", name) });
+    page.setDefaultTimeout(60_000);
+    await page.goto(await start("Ctrl-C", "console", ...open));
+    const leaveOut = page.getByRole("button", { name: /^Leave out.*4111/ }).first();
+    await leaveOut.waitFor();
+    await page.locator(".small-drawing").waitFor();
+    await save("memory-review.png");
+
+    await leaveOut.click();
+    await page.getByLabel("Why?").fill("Never store card numbers");
+    await page.getByRole("dialog").getByRole("button", { name: "Leave out" }).click();
+    await page.getByRole("button", { name: "Merge 7 changes" }).click();
+    await page.getByRole("button", { name: /Undo/ }).waitFor();
+    await page.getByText("walnuts").first().waitFor();
+    await save("memory-merged.png");
+}
+
 const browser = await chromium.launch({
     ...(process.env.CHROMIUM ? { executablePath: process.env.CHROMIUM } : {}),
     args: ["--no-sandbox", "--enable-unsafe-swiftshader", "--use-angle=swiftshader"],
 });
 try {
-    const link = await signInLink();
+    await photographMemory(browser);
+    const model = ["--embedding-models", "Xenova/all-MiniLM-L6-v2"];
+    const link = await start("listening on", "up", "--port", "0", "--data", data, ...model);
     loadFlights();
-    await photograph(browser, link, proposeAgain());
+    await photograph(browser, link, propose());
 } finally {
     await browser.close();
-    server.kill();
-    await once(server, "exit");
-    await rm(data, { recursive: true });
+    started.forEach(({ command }) => command.kill());
+    await Promise.all(started.map(({ ended }) => ended));
+    // the node of the memory ends a moment after its last user
+    await rm(folder, { recursive: true, maxRetries: 10 });
 }
