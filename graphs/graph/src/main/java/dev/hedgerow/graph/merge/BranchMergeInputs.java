@@ -95,6 +95,6 @@ final class BranchMergeInputs extends MergeInputs {
 
     @Override
     CommitCodec.Head record(Transaction tx, BranchRecord branch, MergeRequest request) {
-        return source.record(tx, branch);
+        return source.record(tx, branch, true);
     }
 }

@@ -93,18 +93,22 @@ final class MergeCommit {
      * The log entry of the merge.
      *
      * @param merged the head of the merged branch
+     * @param keepsRows if so, the next merge compares all rows that were changed since the fork
      */
     static CommitCodec.Head head(
             MergeRequest request,
             MergeBase base,
             CommitTimestamp merged,
-            SchemaMerge.Result schema) {
+            SchemaMerge.Result schema,
+            boolean keepsRows) {
         return new CommitCodec.Head(
                 request.actor(),
                 request.message().isEmpty() ? "merge " + request.from() : request.message(),
                 Optional.of(merged),
                 schema.version(),
-                base.bringsThirdBranches() || canKeepRows(request, schema.before()),
+                base.bringsThirdBranches()
+                        || request.part().filter(part -> !part.without().isEmpty()).isPresent()
+                        || (keepsRows && canKeepRows(request, schema.before())),
                 base.authors());
     }
 
@@ -112,7 +116,6 @@ final class MergeCommit {
     private static boolean canKeepRows(MergeRequest request, Schema schema) {
         return request.otherwise().isPresent()
                 || schema.isOpen()
-                || request.part().filter(part -> !part.without().isEmpty()).isPresent()
                 || !request.resolutions().isEmpty()
                 || Stream.concat(schema.nodes().stream(), schema.edges().stream())
                         .flatMap(type -> type.properties().stream())

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,10 @@ public final class MergePlan {
     private final ThreeWayMerge threeWayMerge;
     private final KeptEdges keptEdges;
     private final Map<Ref, RowVersions> versions = new LinkedHashMap<>();
+
+    /** The rows that the two branches have in different versions. */
+    private final List<StagedEntity> differing = new ArrayList<>();
+
     private long room;
 
     MergePlan(
@@ -83,12 +88,16 @@ public final class MergePlan {
             take(Sizes.of(ref.tuple()));
             StagedEntity entry = ours.take(ref, LoadedRow.MERGE_PLACE);
             take(Sizes.of(entry.before()));
+            Map<Integer, Object> their = read(theirs, ref);
+            if (!Objects.equals(entry.before(), their)) {
+                differing.add(entry);
+            }
             var row =
                     sides.versions(
                             ref,
                             base.read(branchOverlay -> read(branchOverlay, ref)),
                             entry.before(),
-                            read(theirs, ref));
+                            their);
             versions.put(ref, row);
             changeSet.set(entry, threeWayMerge.merge(row));
         }
@@ -112,6 +121,14 @@ public final class MergePlan {
             take(Sizes.of(join.tuple()));
             changeSet.set(ours.take(join, LoadedRow.MERGE_PLACE), Incarnations.row(join));
         }
+    }
+
+    /**
+     * Whether the branch keeps a row against the other one's version, so that the log of the merge
+     * does not list it.
+     */
+    boolean keepsRows() {
+        return differing.stream().anyMatch(entry -> !entry.isChanged());
     }
 
     private void keep(EdgeRef edge, Map<Integer, Object> values) {

@@ -89,8 +89,12 @@ sealed interface MergeSource {
     /** Whether decisions that were made outside the transaction are still right. */
     boolean isCurrent(Transaction tx, BranchRecord into);
 
-    /** Records in the commit's transaction what the branch contains now. Returns the log entry. */
-    CommitCodec.Head record(Transaction tx, BranchRecord into);
+    /**
+     * Records in the commit's transaction what the branch contains now. Returns the log entry.
+     *
+     * @param keepsRows see {@link MergePlan#keepsRows}; true if it is unknown
+     */
+    CommitCodec.Head record(Transaction tx, BranchRecord into, boolean keepsRows);
 
     /** A branch or tag since the merge base. */
     final class OfBranch implements MergeSource {
@@ -191,10 +195,10 @@ sealed interface MergeSource {
         }
 
         @Override
-        public CommitCodec.Head record(Transaction tx, BranchRecord into) {
+        public CommitCodec.Head record(Transaction tx, BranchRecord into, boolean keepsRows) {
             base.recordMerge(tx, target.ours().space());
             schema.write(tx, context, into);
-            return MergeCommit.head(request, base, theirs.head(), schema);
+            return MergeCommit.head(request, base, theirs.head(), schema, keepsRows);
         }
     }
 
@@ -338,7 +342,7 @@ sealed interface MergeSource {
         }
 
         @Override
-        public CommitCodec.Head record(Transaction tx, BranchRecord into) {
+        public CommitCodec.Head record(Transaction tx, BranchRecord into, boolean keepsRows) {
             schema.write(tx, context, into);
             String subject =
                     commit.message()

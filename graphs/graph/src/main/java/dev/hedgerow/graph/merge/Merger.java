@@ -264,6 +264,7 @@ public final class Merger {
         private final ChangeSetReader reader;
         private final ThreeWayMerge threeWayMerge;
         private final KeptEdges keptEdges;
+        private boolean keepsRows;
         private final Violations violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
 
         Attempt(Transaction tx, MergeRequest request, MergePreview.Page listing, Target target) {
@@ -298,7 +299,9 @@ public final class Merger {
         Set<Ref> plan() {
             Set<Ref> changed = changedKeys(source::eachChanged);
             long bytesMax = graphContext.loads().transactionBytes();
-            new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax).apply(changed);
+            var plan = new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax);
+            plan.apply(changed);
+            keepsRows = plan.keepsRows();
             sides.findDroppedWrites(threeWayMerge.conflicts(), graphContext.loads());
             return changed;
         }
@@ -335,7 +338,7 @@ public final class Merger {
         }
 
         Counts write() {
-            return commit().write(source.record(tx, into), true);
+            return commit().write(source.record(tx, into, keepsRows), true);
         }
     }
 }
