@@ -268,6 +268,28 @@ await step("a reviewer leaves a group out by keyboard", async () => {
     await page.goto(before);
 });
 
+await step("the review of a memory has neither later commits nor later facts", async () => {
+    const graph = "/v1/graphs/standing";
+    const memory = (action, body) => api("POST", `${graph}/memory/${action}`, body, agent);
+    await api("POST", "/v1/graphs", { name: "standing" });
+    await api("PUT", `${graph}/memory`);
+    const { proposal } = await memory("remember", { facts: [{ text: "Proposed" }] });
+    await memory("remember", { facts: [{ text: "Later" }] });
+    const before = page.url();
+    await page.goto(link(`/g/standing/reviews/${proposal.review}`));
+    await page.getByText("rejecting it removes these rows from the agent's memory").waitFor();
+    await page.locator(".commit-line").first().waitFor();
+    assert.equal(await page.locator(".commit-line").count(), 1);
+    await page.getByRole("heading", { name: "Commits 1" }).waitFor();
+    await page.getByRole("button", { name: "Reject", exact: true }).click();
+    await page.getByLabel(/Why is it not merged/).fill("Not true");
+    await page.getByRole("button", { name: "Reject the changes" }).click();
+    await page.getByRole("heading", { name: "Closed without a merge" }).waitFor();
+    const { facts } = await memory("recall", {});
+    assert.equal(facts.map((each) => each.text).join(), "Later");
+    await page.goto(before);
+});
+
 await step("a reader sees why there is no merge", async () => {
     const { token } = await api("POST", "/v1/tokens", { name: "reader" });
     await context.request.post(link("/v1/session"), { data: { token } });

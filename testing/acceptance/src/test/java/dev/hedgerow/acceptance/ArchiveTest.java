@@ -1,5 +1,6 @@
 package dev.hedgerow.acceptance;
 
+import static dev.hedgerow.acceptance.InstalledMemory.found;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
@@ -31,18 +32,31 @@ final class ArchiveTest {
     private static final List<String> PROGRAMS =
             List.of("bash", "cksum", "dirname", "readlink", "rm", "sed", "stat");
 
+    /** The slim artifacts, with the virtual environment of their smoke test. */
+    @TempDir private static Path installed;
+
+    private static String smokeTest = "";
+
     @TempDir private Path directory;
+
+    /** Packages and installs the wheels once, and returns the output of the smoke test. */
+    private static String install() throws IOException, InterruptedException {
+        if (smokeTest.isEmpty()) {
+            var _ = archive(installed, "--slim");
+            smokeTest =
+                    SystemCommand.run(
+                            Repository.file("dist/tools/smoke-test").toString(),
+                            installed.toString(),
+                            "--keep");
+        }
+        return smokeTest;
+    }
 
     @Test
     void wheelsRunTheReadmeAndTheSbomHasEveryJar() throws IOException, InterruptedException {
-        var _ = archive("--slim");
-        String output =
-                SystemCommand.run(
-                        Repository.file("dist/tools/smoke-test").toString(), directory.toString());
-
-        assertThat(output).contains("all as expected");
+        assertThat(install()).contains("all as expected");
         var listed = new ArrayList<String>();
-        try (var sboms = Files.newDirectoryStream(directory, "*.cdx.json")) {
+        try (var sboms = Files.newDirectoryStream(installed, "*.cdx.json")) {
             for (JsonNode part :
                     JsonMapper.shared().readTree(sboms.iterator().next()).path("components")) {
                 String name = part.path("name").asString();
@@ -55,6 +69,49 @@ final class ArchiveTest {
         try (var jars =
                 Files.newDirectoryStream(PackagedNode.distribution().resolve("lib"), "*.jar")) {
             jars.forEach(jar -> assertThat(listed).contains(jar.getFileName().toString()));
+        }
+    }
+
+    @Test
+    void agentsOfTheWheelsShareWhatAPersonHasMerged() throws IOException, InterruptedException {
+        var _ = install();
+        var memory = new InstalledMemory(installed.resolve("smoke-test"), directory);
+        String tea = "Anna likes tea.";
+        String card = "Anna's card has the PIN 4711.";
+        String oslo = "Ben lives in Oslo.";
+        try (var robin = memory.converse("robin")) {
+            robin.remember(tea, card);
+        }
+
+        // The node has ended with its last user, so these two find only what is on the disk.
+        try (var wren = memory.converse("wren");
+                var robin = memory.converse("robin")) {
+            assertThat(robin.recall()).containsExactlyInAnyOrder(tea, card);
+            assertThat(wren.recall()).isEmpty();
+
+            String shown = memory.showOnlyReview();
+            String leaveOut =
+                    found("Leave some out: (.*)", shown)
+                            .replace("ID…", found("(\\w+) +\\+ Fact \"" + card, shown))
+                            .replace("--reason TEXT", "--reason 'No secrets'");
+            String rest = found("Merge the rest with: (.*)", memory.run(leaveOut));
+            assertThat(wren.recall()).isEmpty();
+            assertThat(memory.run(rest)).startsWith("Merged");
+
+            assertThat(robin.call("recall", Map.of()).path("notices").toString())
+                    .contains("No secrets", card);
+            assertThat(robin.recall()).containsExactly(tea);
+            assertThat(wren.recall()).containsExactly(tea);
+
+            robin.remember(oslo);
+            robin.kill();
+            assertThat(memory.run("hedgerow review list memory --open memory"))
+                    .doesNotContain("rv_");
+            try (var again = memory.converse("robin")) {
+                assertThat(again.recall()).containsExactlyInAnyOrder(tea, oslo);
+                assertThat(memory.showOnlyReview()).contains(oslo).doesNotContain(tea, card);
+            }
+            assertThat(memory.run("! hedgerow mcp --memory --open memory")).contains("--as NAME");
         }
     }
 
@@ -161,6 +218,11 @@ final class ArchiveTest {
     }
 
     private String archive(String... options) throws IOException, InterruptedException {
+        return archive(directory, options);
+    }
+
+    private static String archive(Path directory, String... options)
+            throws IOException, InterruptedException {
         var command =
                 new ArrayList<>(
                         List.of(

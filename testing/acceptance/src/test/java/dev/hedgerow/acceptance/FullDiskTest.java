@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.api.Query;
+import dev.hedgerow.client.McpMessages;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.MemoryFileSystem;
 import dev.hedgerow.packagednode.NetworkNamespaces;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,6 +65,28 @@ class FullDiskTest {
                         run(
                                 "CALL db.index.fulltext.queryNodes('texts', 'note17') YIELD node RETURN count(*)"))
                 .isEqualTo("[[1]]");
+    }
+
+    @Test
+    void memoryRefusesNewFactsAndRecallsTheOldOnes() {
+        var _ = node.client(Duration.ZERO).graphs().create("memory");
+        McpMessages tools = node.client(Duration.ZERO).memoryTools("memory");
+        assertThat(tools.call("remember", fact("Anna likes tea.")).has("ids")).isTrue();
+        disk.fill();
+
+        assertThat(tools.call("remember", fact("Anna likes coffee.")).toString())
+                .contains("disk_full", "Tell the user that the disk is full");
+        assertThat(tools.call("recall", Map.of("query", "Anna")).path("facts"))
+                .singleElement()
+                .asString()
+                .contains("tea");
+        disk.makeRoom();
+        assertThat(tools.call("remember", fact("Anna likes coffee.")).propertyNames())
+                .containsExactly("ids");
+    }
+
+    private static Map<String, Object> fact(String text) {
+        return Map.of("facts", List.of(Map.of("text", text)));
     }
 
     @Test

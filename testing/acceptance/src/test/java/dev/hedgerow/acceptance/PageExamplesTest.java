@@ -178,6 +178,7 @@ final class PageExamplesTest {
         examples.addAll(examples("docs/reference/cypher.md"));
         examples.addAll(examples("docs/how-to/search/search.md"));
         examples.addAll(examples("docs/how-to/clients/agents.md"));
+        examples.addAll(examples("docs/reference/memory-tools.md"));
         examples.addAll(examples("docs/how-to/versions/reviews.md"));
         examples.addAll(examples("docs/how-to/operations/operating-a-node.md"));
         examples.addAll(examples("docs/reference/dynamodb-api.md"));
