@@ -101,12 +101,20 @@ public final class McpCommand {
             @Option(
                             names = "--embedding-model",
                             paramLabel = "NAME",
-                            description =
-                                    "With --open: the model for searches by meaning, which the directory remembers; none forgets it")
+                            description = "With --open: a model to remember, or none to forget it")
                     Optional<String> model)
             throws IOException {
         Map<String, String> settings = new HashMap<>(given == null ? Map.of() : given);
         model.ifPresent(each -> settings.put("embedding-model", each));
+        return start(settings, name, branches, memory);
+    }
+
+    private int start(
+            Map<String, String> settings,
+            Optional<String> name,
+            Optional<String> branches,
+            Optional<String> memory)
+            throws IOException {
         if (name.isEmpty() && branches.isPresent()) {
             throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
         }

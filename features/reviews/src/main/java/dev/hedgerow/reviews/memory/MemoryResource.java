@@ -6,12 +6,14 @@ import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.StandingBranches;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,11 +40,10 @@ public record MemoryResource(Core core, StandingBranches standing) {
                                         prepare(
                                                 open(
                                                         call,
-                                                        Privilege.WRITE,
+                                                        Privilege.ADMINISTER,
                                                         PREPARE,
                                                         request.graph())))
-                        .needs(Privilege.WRITE, PREPARE)
-                        .onlyCommits(),
+                        .needs(Privilege.ADMINISTER, PREPARE),
                 Route.of(
                                 MemoryEndpoints.REMEMBER,
                                 (call, request) ->
@@ -115,15 +116,27 @@ public record MemoryResource(Core core, StandingBranches standing) {
                 memory.isStanding());
     }
 
-    private static Memory prepare(MemoryBranch memory) {
+    private Memory prepare(MemoryBranch memory) {
+        var graph =
+                core.authorizer()
+                        .checkAllBranches(memory.principal(), PREPARE, memory.graph().entry())
+                        .id();
         memory.onMain().prepare();
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            if (!GraphSettings.captions(tx, graph).containsKey("Fact")) {
+                                GraphSettings.putCaption(tx, graph, "Fact", Optional.of("text"));
+                            }
+                            return graph;
+                        });
         return view(memory);
     }
 
     private Memory.Written write(
             Call call, MemoryBranch memory, MemoryWrites.Write write, Optional<Boolean> proposes) {
         // Main can bring the indexes, so it is merged first.
-        boolean isBehind = memory.exists() && !follow(memory);
+        boolean isBehind = memory.exists() && follow(memory).isPresent();
         memory.prepare();
         MemoryWrites.Result result = write.run(memory, isBehind, call.key());
         Optional<Memory.Proposal> proposal = Optional.empty();
@@ -152,7 +165,7 @@ public record MemoryResource(Core core, StandingBranches standing) {
                 warnings);
     }
 
-    private boolean follow(MemoryBranch memory) {
+    private Optional<QueryRequest.Merged> follow(MemoryBranch memory) {
         return standing.follow(memory.principal(), memory.graph(), memory.name());
     }
 
@@ -165,9 +178,10 @@ public record MemoryResource(Core core, StandingBranches standing) {
         // Until its first write, an agent reads main.
         boolean exists = memory.exists();
         ViewAddress at = exists ? new ViewAddress.Head(memory.name()) : ViewAddress.MAIN;
-        if (exists && !follow(memory)) {
+        Optional<QueryRequest.Merged> unmerged = exists ? follow(memory) : Optional.empty();
+        if (unmerged.isPresent()) {
             try {
-                T preview = reading.apply(new Recall(memory, at, Optional.of(Branch.MAIN)));
+                T preview = reading.apply(new Recall(memory, at, unmerged));
                 warnings.add(
                         "The changes of others could not be merged into your memory, so they are only shown. Propose: a person decides conflicts.");
                 return preview;
