@@ -881,7 +881,7 @@ paths:
     put:
       tags: [Memory]
       operationId: prepareMemory
-      description: "Declares the indexes of a memory on `main`. Otherwise each agent declares them on its branch, and its first review has them."
+      description: "Declares the indexes of a memory on `main`, and makes its text the caption of a fact. It needs the right to administer. Without it, each agent declares the indexes on its branch, and its first review has them."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       responses:
@@ -3465,7 +3465,7 @@ components:
         notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
         warnings: {type: array, items: {type: string}}
     MemoryWrite:
-      description: "The result of remembering or forgetting."
+      description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but `known` and `deleted` are empty."
       type: object
       required: [ids, known, deleted, notices, warnings]
       properties:
