@@ -168,6 +168,16 @@ public final class ReviewCommands implements PlainCommand.Group {
         printDecisions(conflicts);
         printChecks(effect);
         review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
+        printCommands(review, effect, conflicts, changes);
+        return 0;
+    }
+
+    /** Prints what the reviewer can do next. */
+    private void printCommands(
+            Review review,
+            Review.Effect effect,
+            Review.Conflicts conflicts,
+            ReviewChangeList changes) {
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
                         each.decision().isEmpty()
@@ -182,9 +192,11 @@ public final class ReviewCommands implements PlainCommand.Group {
                     "Reject it with: "
                             + session.command(
                                     "review close %s %s --if-from %s --message TEXT"
-                                            .formatted(review.graph(), id, effect.fromCommit())));
+                                            .formatted(
+                                                    review.graph(),
+                                                    review.id(),
+                                                    effect.fromCommit())));
         }
-        return 0;
     }
 
     private void printChecks(Review.Effect effect) {
