@@ -33,7 +33,8 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     /**
      * What to remember.
      *
-     * @param propose whether a review is opened afterwards, unless one is open
+     * @param propose whether a review is opened afterwards. An open one is updated only if
+     *     something was deleted.
      */
     public record Remember(
             @Constraint(max = 100) Optional<List<NewFact>> facts,
@@ -45,7 +46,8 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      *
      * @param facts ids
      * @param entities names; the facts about them go too
-     * @param propose whether a review is opened afterwards, unless one is open
+     * @param propose whether a review is opened afterwards. An open one is updated only if
+     *     something was deleted.
      */
     public record Forget(
             @Constraint(max = 100) Optional<List<String>> facts,

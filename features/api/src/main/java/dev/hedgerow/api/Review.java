@@ -228,8 +228,8 @@ public record Review(
     /**
      * The result of a request to leave rows out.
      *
-     * @param commit the {@code ifFrom} for the merge of the rest; absent if there are dependents
-     *     that were not allowed to go
+     * @param commit the {@code ifFrom} for the merge of the rest, which fails if the review has got
+     *     later facts; absent if there are dependents that were not allowed to go
      * @param rows with the dependents
      * @param changes the first 100 dependents, a line each
      */

@@ -16,6 +16,7 @@ import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -26,6 +27,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewIndex.Row;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
@@ -34,7 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,8 +45,9 @@ import java.util.stream.Stream;
  * Takes rows out of a review, with a commit on its branch that returns them to the merge base. So
  * there is no second kind of merge, and the checks run on what is left.
  *
- * <p>The review of a standing branch does not cover that commit, so it also keeps the keys of these
- * rows, and its merge skips them.
+ * <p>The review of a standing branch does not cover that commit, so it also keeps the keys of new
+ * rows, and its merge skips them. If a row returns instead, the review moves to that commit
+ * (decision 0121).
  */
 final class LeaveOuts {
     private static final int IDS_MAX = 1_000;
@@ -80,6 +84,7 @@ final class LeaveOuts {
     /** The rows that return to the base, and the first of them as text. */
     private record Plan(
             Set<EntityKey> keys,
+            boolean restores,
             long rows,
             long dependents,
             List<String> dependentLines,
@@ -129,15 +134,7 @@ final class LeaveOuts {
                     List.of());
         }
         var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
-        ViewAddress base =
-                review.isStanding()
-                        ? new ViewAddress.Head(review.into())
-                        : graph.mergeBase(review.from(), review.into())
-                                .orElseThrow(() ->
-                                        wrongState(
-                                                review,
-                                                "has no single merge base: merge %s into it first"
-                                                        .formatted(review.into())));
+        ViewAddress base = base(graph, review);
         Optional<CommitTimestamp> into = seenTarget(principal, graph, review, request);
         Plan plan =
                 changes.with(
@@ -156,6 +153,18 @@ final class LeaveOuts {
             return plan.result(Optional.empty());
         }
         return commit(principal, graph, review, base, request, plan, into);
+    }
+
+    /** The state to which rows return. */
+    private static ViewAddress base(Graph graph, StoredReview review) {
+        return review.isStanding()
+                ? new ViewAddress.Head(review.into())
+                : graph.mergeBase(review.from(), review.into())
+                        .orElseThrow(() ->
+                                wrongState(
+                                        review,
+                                        "has no single merge base: merge %s into it first"
+                                                .formatted(review.into())));
     }
 
     private static void validate(LeaveOut request) {
@@ -204,16 +213,14 @@ final class LeaveOuts {
                         plan.lines());
         Map<String, String> subject =
                 Map.of("review", id, "from", review.from(), "into", review.into());
-        Consumer<Transaction> inCommit =
-                tx -> {
+        BiConsumer<Transaction, CommitTimestamp> decision =
+                (tx, reverted) -> {
                     core.accessTokens().requireNotRevoked(tx, principal);
                     StoredReview now = requireChangeable(tx, principal, graph, id);
-                    now =
-                            review.isStanding()
-                                    ? skipping(
-                                            StandingBranches.requireSame(tx, graph, review),
-                                            plan.keys())
-                                    : now;
+                    if (review.isStanding()) {
+                        var _ = StandingBranches.requireSame(tx, graph, review);
+                        now = plan.restores() ? now.movedTo(reverted) : skipping(now, plan.keys());
+                    }
                     ReviewStore.put(tx, events, graph.id(), into.map(now::boundTo).orElse(now));
                     ReviewNotes.putLeftOut(tx, graph.id(), id, left, digest(principal, request));
                     ReviewNotes.putUnread(tx, graph.id(), review, StandingBranches.LEFT_OUT);
@@ -231,17 +238,38 @@ final class LeaveOuts {
         if (!review.isStanding()) {
             return plan.result(
                     Optional.of(
-                            reverts.commit(base, head, plan.keys(), inCommit).orThrow().commit()));
+                            reverts.commit(base, head, plan.keys(), tx -> decision.accept(tx, head))
+                                    .orThrow()
+                                    .commit()));
         }
-        reverts.atHead(
-                (target, branch) -> {
-                    // Later facts stay, but not their relationships to a node that is left out.
-                    var keys = new LinkedHashSet<>(plan.keys());
-                    addDependents(keys, target, branch);
-                    return keys;
-                },
-                inCommit);
-        return plan.result(Optional.of(head));
+        return plan.result(Optional.of(atHead(reverts, plan, decision)));
+    }
+
+    /**
+     * Returns the commit of which the reviewer has read all. A merge with it fails if the review
+     * has got later facts.
+     */
+    private CommitTimestamp atHead(
+            RowReverts reverts, Plan plan, BiConsumer<Transaction, CommitTimestamp> decision) {
+        StoredReview review = reverts.review();
+        CommitTimestamp head = reverts.graph().head(review.from());
+        boolean hasNothingLater =
+                plan.restores()
+                        && StandingBranches.covers(
+                                core, reverts.principal(), reverts.graph(), review);
+        var parent = new AtomicReference<>(head);
+        CommitTimestamp reverted =
+                reverts.atHead(
+                        (target, branch) -> {
+                            parent.set(branch.commit());
+                            // Later facts stay, but not their relationships to a node that is left
+                            // out.
+                            var keys = new LinkedHashSet<>(plan.keys());
+                            addDependents(keys, target, branch);
+                            return keys;
+                        },
+                        decision);
+        return hasNothingLater && head.equals(parent.get()) ? reverted : review.commit();
     }
 
     private static StoredReview skipping(StoredReview review, Set<EntityKey> keys) {
@@ -325,7 +353,10 @@ final class LeaveOuts {
                             .collect(Collectors.toCollection(LinkedHashSet::new));
             int selected = keys.size();
             addDependents(keys, base, source);
-            review.part().ifPresent(part -> keys.removeAll(part.without()));
+            if (review.isStanding()) {
+                addRelationships(keys, base, source);
+                keys.removeAll(review.part().orElseThrow().without());
+            }
             requireSameMeaning(review, keys, base, source);
             List<String> lines =
                     RowReverts.lines(
@@ -337,12 +368,15 @@ final class LeaveOuts {
                             base,
                             source);
             int count = keys.size();
+            boolean restores =
+                    keys.stream().anyMatch(key -> ReviewIndex.between(key, base, base).isPresent());
             if (source.schema().isOpen()) {
 
                 RowReverts.addRetiredIds(keys);
             }
             return new Plan(
                     keys,
+                    restores,
                     count,
                     count - selected,
                     lines.subList(
@@ -388,6 +422,22 @@ final class LeaveOuts {
         return !(step instanceof SchemaStep.RenameType || step instanceof SchemaStep.ChangeRowName)
                 && (step.category() == SchemaStep.Category.ADDITIVE
                         || step.category() == SchemaStep.Category.CHECKED);
+    }
+
+    /** A fact that returns is about the same entities as before. */
+    private static void addRelationships(Set<EntityKey> keys, GraphView base, GraphView source) {
+        for (EntityKey key : List.copyOf(keys)) {
+            if (key instanceof EntityKey.NodeKey node
+                    && node.type().equals(OpenRow.NODE)
+                    && RowViews.find(source, node).isEmpty()) {
+                for (Edge edge : base.outgoing(node, base.schema().edges().getFirst())) {
+                    if (RowViews.find(source, edge.target()).isPresent()
+                            && RowViews.find(source, edge.entity()).isEmpty()) {
+                        keys.add(edge.entity());
+                    }
+                }
+            }
+        }
     }
 
     /**

@@ -8,9 +8,11 @@ import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowViews;
+import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.reviews.StoredReview.End;
@@ -73,31 +75,37 @@ record Rejections(Core core, Events events) {
         changed.removeIf(key -> key.type().equals(OpenRow.RETIRED));
         LeftOut left = record(graph, review, changed, end);
         RowReverts.addRetiredIds(changed);
-        new RowReverts(
-                        core,
-                        principal,
-                        graph,
-                        review,
-                        ("Rejected " + review.id() + "\n\n" + end.reason()).strip())
-                .atHead(
-                        (target, branch) -> withoutLater(changed, target, branch),
-                        tx -> {
-                            core.accessTokens().requireNotRevoked(tx, principal);
-                            StoredReview now = StandingBranches.requireSame(tx, graph, review);
-                            ReviewStore.put(tx, events, graph.id(), now.ended(State.CLOSED, end));
-                            ReviewNotes.putLeftOut(tx, graph.id(), review.id(), left, "");
-                            ReviewNotes.putUnread(
-                                    tx, graph.id(), review, StandingBranches.REJECTED);
-                            ReviewNotes.hold(
-                                    tx, graph.id(), review.from(), Optional.of(principal.actor()));
-                            new ReviewAudit(core)
-                                    .changed(
+        var _ =
+                new RowReverts(
+                                core,
+                                principal,
+                                graph,
+                                review,
+                                ("Rejected " + review.id() + "\n\n" + end.reason()).strip())
+                        .atHead(
+                                (target, branch) -> withoutLater(changed, target, branch),
+                                (tx, _) -> {
+                                    core.accessTokens().requireNotRevoked(tx, principal);
+                                    StoredReview now =
+                                            StandingBranches.requireSame(tx, graph, review);
+                                    ReviewStore.put(
+                                            tx, events, graph.id(), now.ended(State.CLOSED, end));
+                                    ReviewNotes.putLeftOut(tx, graph.id(), review.id(), left, "");
+                                    ReviewNotes.putUnread(
+                                            tx, graph.id(), review, StandingBranches.REJECTED);
+                                    ReviewNotes.hold(
                                             tx,
-                                            principal,
-                                            ReviewResource.CLOSE_REVIEW,
-                                            graph,
-                                            review.id());
-                        });
+                                            graph.id(),
+                                            review.from(),
+                                            Optional.of(principal.actor()));
+                                    new ReviewAudit(core)
+                                            .changed(
+                                                    tx,
+                                                    principal,
+                                                    ReviewResource.CLOSE_REVIEW,
+                                                    graph,
+                                                    review.id());
+                                });
     }
 
     /** The rejected rows as text, the nodes first. */
@@ -105,8 +113,12 @@ record Rejections(Core core, Events events) {
         try (GraphView source =
                         graph.view(new ViewAddress.AtTimestamp(review.from(), review.commit()));
                 GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
-            Stream<EntityKey> first =
+            List<EntityKey> shown =
                     changed.stream()
+                            .filter(key -> !content(target, key).equals(content(source, key)))
+                            .toList();
+            Stream<EntityKey> first =
+                    shown.stream()
                             .sorted(Comparator.comparing(EntityKey.EdgeKey.class::isInstance))
                             .limit(RowReverts.LINES_MAX);
             return new LeftOut(
@@ -114,9 +126,25 @@ record Rejections(Core core, Events events) {
                     end.at(),
                     "",
                     end.reason(),
-                    changed.size(),
+                    shown.size(),
                     RowReverts.lines(core, graph, first, target, source));
         }
+    }
+
+    /**
+     * An entity that the target has got from another agent is no change, whatever its incarnation.
+     */
+    private static Optional<?> content(GraphView view, EntityKey key) {
+        return (switch (key) {
+                    case EntityKey.NodeKey node -> RowViews.find(view, node).map(Node::values);
+                    case EntityKey.EdgeKey edge -> RowViews.find(view, edge).map(Edge::values);
+                })
+                .map(values ->
+                        List.of(OpenRow.NODE, OpenRow.RELATIONSHIP).contains(key.type())
+                                ? List.of(
+                                        OpenRow.of(values).labels(),
+                                        OpenRow.of(values).properties())
+                                : values);
     }
 
     /**

@@ -6,7 +6,6 @@ import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -38,7 +37,7 @@ import java.util.stream.StreamSupport;
  * 'merge-usage' graph branch    (minute, rows, deletions)… of the last hour
  * 'merge-turn' graph branch     holder and end of the lease of {@link MergeTurns}
  * 'unread' graph branch time    review and kind of a decision that the agent has not been told
- * 'standing-merge' graph branch its last merged commit, the merge, whether rows were left out of it
+ * 'standing-merge' graph branch its last merged review, the commit of that, and the merge
  * </pre>
  */
 final class ReviewNotes {
@@ -164,10 +163,12 @@ final class ReviewNotes {
      * The last merge of a review of a standing branch.
      *
      * @param source the commit of the branch
-     * @param isTrimmed whether rows were left out, and the branch has not merged {@code merge}
-     *     since
      */
-    record StandingMerge(CommitTimestamp source, CommitTimestamp merge, boolean isTrimmed) {}
+    record StandingMerge(String review, CommitTimestamp source, CommitTimestamp merge) {
+        boolean isOf(StoredReview other) {
+            return review.equals(other.id()) && source.equals(other.commit());
+        }
+    }
 
     static Optional<StandingMerge> standingMerge(Reader reader, GraphId graph, String branch) {
         return reader.get(SERVICE.key(STANDING_MERGE, graph.value(), branch))
@@ -175,28 +176,15 @@ final class ReviewNotes {
     }
 
     private static StandingMerge standingMerge(Tuple row) {
-        return new StandingMerge(row.stamp(0), row.stamp(1), row.bool(2));
+        return new StandingMerge(row.string(0), row.stamp(1), row.stamp(2));
     }
 
-    /** Records that this transaction merges a part of a standing branch. */
-    static void putStandingMerge(
-            Transaction tx, GraphId graph, String branch, MergeRequest.Part part) {
+    /** Records that this transaction merges the review of a standing branch. */
+    static void putStandingMerge(Transaction tx, GraphId graph, StoredReview review) {
         tx.putVersionstamped(
                 SERVICE,
-                Tuple.of(STANDING_MERGE, graph.value(), branch),
-                Tuple.of(part.upTo(), Tuple.COMMIT_STAMP, !part.without().isEmpty()));
-    }
-
-    /** Records that a standing branch contains this merge. */
-    static void putFollowed(Transaction tx, GraphId graph, String branch, StandingMerge merge) {
-        if (standingMerge(tx, graph, branch).equals(Optional.of(merge))) {
-            put(
-                    tx,
-                    STANDING_MERGE,
-                    graph,
-                    branch,
-                    Optional.of(Tuple.of(merge.source(), merge.merge(), false)));
-        }
+                Tuple.of(STANDING_MERGE, graph.value(), review.from()),
+                Tuple.of(review.id(), review.commit(), Tuple.COMMIT_STAMP));
     }
 
     /**

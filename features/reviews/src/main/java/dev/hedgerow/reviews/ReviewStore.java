@@ -125,6 +125,12 @@ final class ReviewStore {
 
     /** Writes a review. A new state, or a request for another commit, is an event. */
     public static void put(Transaction tx, Events events, GraphId graph, StoredReview review) {
+        announce(tx, events, graph, review);
+        write(tx, graph, review);
+    }
+
+    private static void announce(
+            Transaction tx, Events events, GraphId graph, StoredReview review) {
         if (find(tx, graph, review.id())
                 .filter(old ->
                         old.state() == review.state() && old.commit().equals(review.commit()))
@@ -142,17 +148,20 @@ final class ReviewStore {
                     type,
                     Map.of("review", review.id(), "from", review.from(), "into", review.into()));
         }
+    }
+
+    private static void write(Transaction tx, GraphId graph, StoredReview review) {
         Optional<End> end = review.end();
         Optional<Return> back = review.returned();
-        tx.put(
-                key(graph, review.id()),
+        boolean isStamped = review.commit().equals(StoredReview.THIS_COMMIT);
+        Tuple row =
                 Tuple.of(
                         review.from(),
                         review.into(),
                         review.message(),
                         review.author(),
                         review.created().toEpochMilli(),
-                        review.commit(),
+                        isStamped ? Tuple.COMMIT_STAMP : review.commit(),
                         review.state().name(),
                         end.map(End::actor).orElse(null),
                         end.map(each -> each.at().toEpochMilli()).orElse(null),
@@ -164,7 +173,12 @@ final class ReviewStore {
                         end.map(End::reason).orElse(null),
                         review.revised(),
                         review.intoCommit(),
-                        review.part().map(ReviewStore::encode).orElse(null)));
+                        review.part().map(ReviewStore::encode).orElse(null));
+        if (isStamped) {
+            tx.putVersionstamped(SERVICE, key(graph, review.id()).tuple(), row);
+        } else {
+            tx.put(key(graph, review.id()), row);
+        }
         Key open = open(graph, review.from(), review.into());
         if (review.state().isOpen()) {
             tx.put(open, Tuple.of(review.id()));

@@ -17,12 +17,14 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.memory.MemoryReviews;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -51,7 +53,7 @@ record RowReverts(
                         to,
                         Optional.of(head),
                         message,
-                        principal.actor() + StandingBranches.AS_REVIEWER,
+                        principal.actor() + MemoryReviews.AS_REVIEWER,
                         Optional.empty(),
                         Optional.of(keys),
                         inCommit);
@@ -74,20 +76,28 @@ record RowReverts(
      *
      * @param rows selects them, from the target and the head of the branch
      * @param decision runs in exactly one transaction that commits: that of the revert, or its own
-     *     if the agent has reverted the rows itself
+     *     if the agent has reverted the rows itself. It gets the new head, which can be {@link
+     *     StoredReview#THIS_COMMIT}.
+     * @return the new head
      */
-    void atHead(
-            BiFunction<GraphView, GraphView, Set<EntityKey>> rows, Consumer<Transaction> decision) {
+    CommitTimestamp atHead(
+            BiFunction<GraphView, GraphView, Set<EntityKey>> rows,
+            BiConsumer<Transaction, CommitTimestamp> decision) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             // The target is opened second, so that it is not older than what the branch has merged.
             try (GraphView branch = graph.view(new ViewAddress.Head(review.from()));
                     GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
                 CommitTimestamp head = branch.commit();
                 WriteOutcome outcome =
-                        commit(target.address(), head, rows.apply(target, branch), decision);
+                        commit(
+                                target.address(),
+                                head,
+                                rows.apply(target, branch),
+                                tx -> decision.accept(tx, StoredReview.THIS_COMMIT));
                 if (!(outcome instanceof WriteOutcome.Conflict)
-                        && (!outcome.orThrow().commit().equals(head) || decideAt(head, decision))) {
-                    return;
+                        && (!outcome.orThrow().commit().equals(head)
+                                || decideAt(head, tx -> decision.accept(tx, head)))) {
+                    return outcome.orThrow().commit();
                 }
             }
         }

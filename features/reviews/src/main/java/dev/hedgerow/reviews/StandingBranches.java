@@ -14,13 +14,12 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.MergeRequest.Part;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.reviews.ReviewNotes.StandingMerge;
 import dev.hedgerow.reviews.StoredReview.State;
+import dev.hedgerow.reviews.memory.MemoryReviews;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.HashMap;
@@ -35,9 +34,7 @@ import java.util.stream.Collectors;
  * {@code main}, and its agent goes on writing while a review is open. So its review covers it only
  * up to the proposed commit.
  */
-public final class StandingBranches {
-    /** Ends the actor of the commits with which a reviewer reverts rows. */
-    public static final String AS_REVIEWER = " as reviewer";
+final class StandingBranches implements MemoryReviews {
 
     static final String LEFT_OUT = "left-out";
     static final String REJECTED = "rejected";
@@ -57,11 +54,7 @@ public final class StandingBranches {
         this.automatic = automatic;
     }
 
-    /**
-     * Merges {@code main} into a standing branch, if it has moved.
-     *
-     * @return the merge that a query has to preview, if a conflict, a quota or the disk prevents it
-     */
+    @Override
     public Optional<QueryRequest.Merged> follow(Principal principal, Graph graph, String branch) {
         if (graph.missingCommits(branch, Branch.MAIN) == 0) {
             return Optional.empty();
@@ -69,7 +62,7 @@ public final class StandingBranches {
         MergeRequest merge = MergeRequest.of(Branch.MAIN, branch, principal.actor());
         var resolutions = new HashMap<String, Resolution>();
         try {
-            if (followTrimmed(principal, graph, merge) && merge(principal, graph, merge)) {
+            if (merge(principal, graph, merge)) {
                 return Optional.empty();
             }
             var conflicts =
@@ -89,36 +82,6 @@ public final class StandingBranches {
             // error.
         }
         return Optional.of(new QueryRequest.Merged(Branch.MAIN, Optional.of(resolutions)));
-    }
-
-    /**
-     * Merges the commit with which {@code main} took a review without some rows. The base of the
-     * next merge has these rows as the agent proposed them, so one whose deletion was left out
-     * would look new, and undo a later deletion in {@code main}. That commit is a base without this
-     * fault.
-     */
-    private boolean followTrimmed(Principal principal, Graph graph, MergeRequest merge) {
-        Optional<StandingMerge> trimmed =
-                read(now -> ReviewNotes.standingMerge(now, graph.id(), merge.into()))
-                        .filter(StandingMerge::isTrimmed);
-        if (trimmed.isEmpty()) {
-            return true;
-        }
-        try {
-            if (!merge(
-                    principal, graph, merge.part(Optional.of(Part.upTo(trimmed.get().merge()))))) {
-                return false;
-            }
-        } catch (HedgerowException e) {
-            if (e.failure() != Failure.HISTORY_GONE) {
-                throw e;
-            }
-        }
-        return core.store()
-                .transact(tx -> {
-                    ReviewNotes.putFollowed(tx, graph.id(), merge.into(), trimmed.get());
-                    return true;
-                });
     }
 
     private boolean merge(Principal principal, Graph graph, MergeRequest merge) {
@@ -155,32 +118,31 @@ public final class StandingBranches {
                                                 each.digest(), new Resolution.Theirs())));
     }
 
-    /** Whether a review of the branch waits for a reviewer. */
+    @Override
     public boolean isProposed(Graph graph, String branch) {
         return reviews.findOpen(graph, branch, Branch.MAIN)
                 .filter(review -> review.state() == State.OPEN)
                 .isPresent();
     }
 
-    /**
-     * Opens the review of a branch, or moves it to the head if the branch has anything new. A
-     * review that would change nothing any more is withdrawn.
-     *
-     * @param message if empty, the review keeps its message
-     */
+    @Override
     public Proposal propose(
             Principal principal, Graph graph, String branch, Optional<String> message) {
         var _ = follow(principal, graph, branch);
         Optional<StoredReview> open = reviews.findOpen(graph, branch, Branch.MAIN);
         MergePreview whole =
-                preview(principal, graph, MergeRequest.of(branch, Branch.MAIN, principal.actor()));
+                preview(
+                        core,
+                        principal,
+                        graph,
+                        MergeRequest.of(branch, Branch.MAIN, principal.actor()));
         if (whole.inConflict() == 0 && GraphViews.counts(whole.counts()).isEmpty()) {
             open.ifPresent(review -> withdraw(principal, graph, review));
             return new Proposal(Optional.empty(), Optional.empty(), List.of());
         }
         String id;
         if (message.isEmpty()
-                && open.filter(review -> covers(principal, graph, review, whole)).isPresent()) {
+                && open.filter(review -> covers(core, principal, graph, review)).isPresent()) {
             id = open.get().id();
         } else {
             String text =
@@ -201,19 +163,21 @@ public final class StandingBranches {
                 List.of());
     }
 
-    private MergePreview preview(Principal principal, Graph graph, MergeRequest merge) {
+    private static MergePreview preview(
+            Core core, Principal principal, Graph graph, MergeRequest merge) {
         return core.engine()
                 .charged(principal.account(), () -> graph.previewMerge(merge, ReviewEffects.NONE));
     }
 
-    /** Whether a review has all that the merge of the head would do. */
-    private boolean covers(
-            Principal principal, Graph graph, StoredReview review, MergePreview whole) {
+    /** Whether a review has all that the merge of the head of its branch would do. */
+    static boolean covers(Core core, Principal principal, Graph graph, StoredReview review) {
+        if (review.commit().equals(graph.head(review.from()))) {
+            return true;
+        }
         try {
-            MergePreview proposed =
-                    review.commit().equals(whole.from())
-                            ? whole
-                            : preview(principal, graph, review.merge(Map.of()));
+            MergeRequest merge = review.merge(Map.of());
+            MergePreview proposed = preview(core, principal, graph, merge);
+            MergePreview whole = preview(core, principal, graph, merge.part(Optional.empty()));
             return proposed.digest().equals(whole.digest())
                     && proposed.inConflict() == whole.inConflict();
         } catch (HedgerowException e) {
@@ -251,14 +215,12 @@ public final class StandingBranches {
                         });
         // The node can have stopped between a merge and the end of its review.
         read(now -> ReviewNotes.standingMerge(now, graph.id(), review.from()))
-                .filter(last -> last.source().equals(review.commit()))
+                .filter(last -> last.isOf(review))
                 .ifPresent(last ->
                         reviews.merged(principal, graph, review.id(), Optional.of(last.merge())));
     }
 
-    /**
-     * Returns the oldest decisions that the agent of a branch has not been told, and forgets them.
-     */
+    @Override
     public List<Notice> takeNotices(Graph graph, String branch) {
         Function<Reader, List<Reader.Entry>> unread =
                 reader ->
@@ -296,13 +258,12 @@ public final class StandingBranches {
      */
     static MergeRequest guarded(Graph graph, StoredReview review, MergeRequest merge) {
         return merge.part()
-                .map(part ->
+                .map(_ ->
                         merge.inCommit(
                                 merge.inCommit()
                                         .andThen(tx -> {
                                             var _ = requireSame(tx, graph, review);
-                                            ReviewNotes.putStandingMerge(
-                                                    tx, graph.id(), review.from(), part);
+                                            ReviewNotes.putStandingMerge(tx, graph.id(), review);
                                         })))
                 .orElse(merge);
     }
@@ -334,7 +295,7 @@ public final class StandingBranches {
     /** A review ends in a transaction after that of its merge. */
     private static boolean isMerged(Reader reader, Graph graph, StoredReview review) {
         return ReviewNotes.standingMerge(reader, graph.id(), review.from())
-                .filter(last -> last.source().equals(review.commit()))
+                .filter(last -> last.isOf(review))
                 .isPresent();
     }
 }

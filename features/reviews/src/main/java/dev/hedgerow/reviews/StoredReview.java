@@ -36,6 +36,9 @@ record StoredReview(
         Optional<MergeRequest.Part> part) {
     static final int TITLE_MAX = 200;
 
+    /** In place of {@code commit}: that of the transaction which stores the review. */
+    static final CommitTimestamp THIS_COMMIT = CommitTimestamp.MAX;
+
     /** The state of a review. */
     enum State {
         /** It waits for a reviewer. */
@@ -124,6 +127,25 @@ record StoredReview(
                 returned,
                 end,
                 Optional.of(covered));
+    }
+
+    /** The review of a standing branch, moved to a later commit that its reviewer has not named. */
+    StoredReview movedTo(CommitTimestamp later) {
+        return new StoredReview(
+                id,
+                from,
+                into,
+                title,
+                message,
+                author,
+                created,
+                later,
+                intoCommit,
+                true,
+                state,
+                returned,
+                end,
+                Optional.of(MergeRequest.Part.upTo(later)));
     }
 
     /** The review after its merge or closure. */

@@ -97,7 +97,7 @@ public record MergeRequest(
      * A branch up to one of its commits. Later commits stay unmerged.
      *
      * @param without rows that the target keeps as they are. Their changes still count as merged,
-     *     so the branch has to revert them with a later commit.
+     *     so they should be new rows that the branch deletes with a later commit.
      */
     public record Part(CommitTimestamp upTo, Set<EntityKey> without) {
         public Part {

@@ -3,6 +3,7 @@ package dev.hedgerow.reviews.memory;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
@@ -14,14 +15,13 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.reviews.StandingBranches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Remembers, recalls, forgets and proposes, on the branch that is the caller's memory. */
-public record MemoryResource(Core core, StandingBranches standing) {
+public record MemoryResource(Core core, MemoryReviews standing) {
     private static final String READ = "recall";
     private static final String REMEMBER = "remember";
     private static final String FORGET = "forget";
@@ -31,75 +31,44 @@ public record MemoryResource(Core core, StandingBranches standing) {
 
     public List<Route> routes() {
         return List.of(
-                Route.of(
-                        MemoryEndpoints.SHOW_MEMORY,
-                        (call, request) -> view(open(call, Privilege.READ, READ, request.graph()))),
-                Route.of(
-                                MemoryEndpoints.PREPARE_MEMORY,
-                                (call, request) ->
-                                        prepare(
-                                                open(
-                                                        call,
-                                                        Privilege.ADMINISTER,
-                                                        PREPARE,
-                                                        request.graph())))
+                Route.of(MemoryEndpoints.SHOW_MEMORY, this::show),
+                Route.of(MemoryEndpoints.PREPARE_MEMORY, this::prepare)
                         .needs(Privilege.ADMINISTER, PREPARE),
-                Route.of(
-                                MemoryEndpoints.REMEMBER,
-                                (call, request) ->
-                                        write(
-                                                call,
-                                                open(
-                                                        call,
-                                                        Privilege.WRITE,
-                                                        REMEMBER,
-                                                        request.graph()),
-                                                MemoryWrites.remember(request.body()),
-                                                request.body().propose()))
+                Route.of(MemoryEndpoints.REMEMBER, this::remember)
                         .needs(Privilege.WRITE, REMEMBER)
                         .onlyCommits(),
-                Route.of(
-                                MemoryEndpoints.FORGET,
-                                (call, request) ->
-                                        write(
-                                                call,
-                                                open(
-                                                        call,
-                                                        Privilege.WRITE,
-                                                        FORGET,
-                                                        request.graph()),
-                                                MemoryWrites.forget(request.body()),
-                                                request.body().propose()))
+                Route.of(MemoryEndpoints.FORGET, this::forget)
                         .needs(Privilege.WRITE, FORGET)
                         .onlyCommits(),
-                Route.of(
-                                MemoryEndpoints.RECALL,
-                                (call, request) ->
-                                        recall(
-                                                open(call, Privilege.READ, READ, request.graph()),
-                                                request.body()))
+                Route.of(MemoryEndpoints.RECALL, this::recall)
                         .needs(Privilege.READ, READ)
                         .unaudited(FOLLOWS),
-                Route.of(
-                                MemoryEndpoints.QUERY_MEMORY,
-                                (call, request) ->
-                                        query(
-                                                open(call, Privilege.READ, READ, request.graph()),
-                                                request.body().cypher()))
+                Route.of(MemoryEndpoints.QUERY_MEMORY, this::query)
                         .needs(Privilege.READ, READ)
                         .unaudited(FOLLOWS),
-                Route.of(
-                                MemoryEndpoints.PROPOSE,
-                                (call, request) ->
-                                        propose(
-                                                open(
-                                                        call,
-                                                        Privilege.WRITE,
-                                                        PROPOSE,
-                                                        request.graph()),
-                                                request.body()))
+                Route.of(MemoryEndpoints.PROPOSE, this::propose)
                         .needs(Privilege.WRITE, PROPOSE)
                         .unaudited("The review that it opens or closes has an entry"));
+    }
+
+    private Memory show(Call call, OfGraph request) {
+        return view(open(call, Privilege.READ, READ, request.graph()));
+    }
+
+    private Memory.Written remember(Call call, MemoryEndpoints.RememberRequest request) {
+        return write(
+                call,
+                open(call, Privilege.WRITE, REMEMBER, request.graph()),
+                MemoryWrites.remember(request.body()),
+                request.body().propose());
+    }
+
+    private Memory.Written forget(Call call, MemoryEndpoints.ForgetRequest request) {
+        return write(
+                call,
+                open(call, Privilege.WRITE, FORGET, request.graph()),
+                MemoryWrites.forget(request.body()),
+                request.body().propose());
     }
 
     private MemoryBranch open(Call call, Privilege needed, String action, String graph) {
@@ -116,7 +85,8 @@ public record MemoryResource(Core core, StandingBranches standing) {
                 memory.isStanding());
     }
 
-    private Memory prepare(MemoryBranch memory) {
+    private Memory prepare(Call call, OfGraph request) {
+        MemoryBranch memory = open(call, Privilege.ADMINISTER, PREPARE, request.graph());
         var graph =
                 core.authorizer()
                         .checkAllBranches(memory.principal(), PREPARE, memory.graph().entry())
@@ -136,15 +106,22 @@ public record MemoryResource(Core core, StandingBranches standing) {
     private Memory.Written write(
             Call call, MemoryBranch memory, MemoryWrites.Write write, Optional<Boolean> proposes) {
         // Main can bring the indexes, so it is merged first.
-        boolean isBehind = memory.exists() && follow(memory).isPresent();
+        Optional<QueryRequest.Merged> unmerged =
+                memory.exists() ? follow(memory) : Optional.empty();
         memory.prepare();
-        MemoryWrites.Result result = write.run(memory, isBehind, call.key());
+        MemoryWrites.Result result = write.run(memory, unmerged, call.key());
         Optional<Memory.Proposal> proposal = Optional.empty();
         var warnings = new ArrayList<String>();
+        if (unmerged.isPresent() && !result.deleted().isEmpty()) {
+            warnings.add(
+                    "What others have added lately was not deleted, because it could not be merged into your memory. Propose: a person decides conflicts.");
+        }
         try {
+            // An open review must not go on offering what the agent has just deleted.
             if (memory.isStanding()
                     && proposes.orElse(true)
-                    && !standing.isProposed(memory.graph(), memory.name())) {
+                    && (!result.deleted().isEmpty()
+                            || !standing.isProposed(memory.graph(), memory.name()))) {
                 proposal =
                         Optional.of(
                                 standing.propose(
@@ -198,7 +175,9 @@ public record MemoryResource(Core core, StandingBranches standing) {
         return reading.apply(new Recall(memory, at, Optional.empty()));
     }
 
-    private Memory.Rows query(MemoryBranch memory, String cypher) {
+    private Memory.Rows query(Call call, MemoryEndpoints.QueryMemoryRequest request) {
+        MemoryBranch memory = open(call, Privilege.READ, READ, request.graph());
+        String cypher = request.body().cypher();
         var warnings = new ArrayList<String>();
         QueryResult result =
                 read(
@@ -213,7 +192,9 @@ public record MemoryResource(Core core, StandingBranches standing) {
         return new Memory.Rows(result, notices(memory), warnings);
     }
 
-    private Memory.Recalled recall(MemoryBranch memory, Memory.Recall request) {
+    private Memory.Recalled recall(Call call, MemoryEndpoints.RecallRequest whole) {
+        MemoryBranch memory = open(call, Privilege.READ, READ, whole.graph());
+        Memory.Recall request = whole.body();
         var warnings = new ArrayList<String>();
         Memory.Recalled found =
                 request.at().isPresent()
@@ -241,7 +222,8 @@ public record MemoryResource(Core core, StandingBranches standing) {
                         .formatted(Excerpts.cut(time, 40)));
     }
 
-    private Memory.Proposal propose(MemoryBranch memory, Memory.Propose request) {
+    private Memory.Proposal propose(Call call, MemoryEndpoints.ProposeRequest request) {
+        MemoryBranch memory = open(call, Privilege.WRITE, PROPOSE, request.graph());
         if (!memory.isStanding()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -251,7 +233,8 @@ public record MemoryResource(Core core, StandingBranches standing) {
         if (!memory.exists()) {
             return new Memory.Proposal(Optional.empty(), Optional.empty(), List.of());
         }
-        Optional<String> message = request.message().map(text -> Arguments.text("message", text));
+        Optional<String> message =
+                request.body().message().map(text -> Arguments.text("message", text));
         Memory.Proposal proposal =
                 standing.propose(memory.principal(), memory.graph(), memory.name(), message);
         // No agent reads the answer to the proposal at the end of its conversation.

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryAnswer;
+import dev.hedgerow.query.QueryRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ final class MemoryWrites {
             }
             CALL (unknown) {
               UNWIND CASE WHEN unknown = [] THEN $facts ELSE [] END AS fact
-              WITH fact WHERE NOT EXISTS { MATCH (:Fact {text: fact.text}) }
+              WITH fact WHERE fact.text IN $unseen OR NOT EXISTS { MATCH (:Fact {text: fact.text}) }
               CREATE (f:Fact {text: fact.text})
               FOREACH (name IN fact.about | MERGE (e:Entity {name: name}) CREATE (f)-[:ABOUT]->(e))
               RETURN collect([fact.text, id(f)]) AS added
@@ -89,9 +90,10 @@ final class MemoryWrites {
     @FunctionalInterface
     interface Write {
         /**
-         * @param isBehind whether the branch lacks commits of {@code main}
+         * @param unmerged the commits of {@code main} that the branch lacks, and that a recall sees
          */
-        Result run(MemoryBranch memory, boolean isBehind, Optional<String> key);
+        Result run(
+                MemoryBranch memory, Optional<QueryRequest.Merged> unmerged, Optional<String> key);
     }
 
     /** See {@link Memory.Written}. */
@@ -116,13 +118,48 @@ final class MemoryWrites {
         var facts = new ArrayList<Map<String, Object>>();
         about.forEach(
                 (text, names) -> facts.add(Map.of("text", text, "about", List.copyOf(names))));
-        Map<String, Object> parameters =
-                Map.of("facts", facts, "replaced", List.copyOf(replaced), "links", links);
-        return (memory, isBehind, key) ->
-                remembered(
-                        memory,
-                        texts,
-                        checked(memory.write(REMEMBER, parameters, "Remember", key), isBehind));
+
+        return (memory, unmerged, key) -> {
+            Map<String, Object> parameters =
+                    Map.of(
+                            "facts",
+                            facts,
+                            "replaced",
+                            List.copyOf(replaced),
+                            "links",
+                            links,
+                            "unseen",
+                            unmerged.isEmpty() ? List.of() : unseen(memory, unmerged, texts));
+            return remembered(
+                    memory,
+                    texts,
+                    checked(
+                            memory.write(REMEMBER, parameters, "Remember", key),
+                            unmerged.isPresent()));
+        };
+    }
+
+    /**
+     * The texts that a recall does not see. The branch can still have one that {@code main} has
+     * deleted.
+     */
+    private static List<String> unseen(
+            MemoryBranch memory, Optional<QueryRequest.Merged> unmerged, List<String> texts) {
+        var unseen = new ArrayList<>(texts);
+        try {
+            for (List<@Nullable Object> row :
+                    memory.read(
+                                    new ViewAddress.Head(memory.name()),
+                                    unmerged,
+                                    IDS,
+                                    Map.of("texts", texts))
+                            .rows()) {
+                unseen.removeIf(String.valueOf(row.getFirst())::equals);
+            }
+        } catch (HedgerowException _) {
+            // Without the preview, a second copy of a fact is better than none.
+        }
+        return unseen;
     }
 
     private static Result remembered(
@@ -167,14 +204,14 @@ final class MemoryWrites {
         }
         Map<String, Object> parameters =
                 Map.of("facts", facts, "entities", entities, "links", links);
-        return (memory, isBehind, key) ->
+        return (memory, unmerged, key) ->
                 new Result(
                         List.of(),
                         List.of(),
                         deleted(
                                 checked(
                                         memory.write(FORGET, parameters, "Forget", key),
-                                        isBehind)));
+                                        unmerged.isPresent())));
     }
 
     private static List<String> deleted(Optional<List<@Nullable Object>> row) {

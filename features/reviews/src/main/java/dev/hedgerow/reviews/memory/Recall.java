@@ -13,7 +13,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.reviews.StandingBranches;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -225,7 +224,7 @@ record Recall(MemoryBranch memory, ViewAddress at, Optional<QueryRequest.Merged>
                                 !origins.containsKey(key)
                                         || origins.get(key)
                                                 .actor()
-                                                .endsWith(StandingBranches.AS_REVIEWER))
+                                                .endsWith(MemoryReviews.AS_REVIEWER))
                         .toList();
         if (!others.isEmpty()) {
             origins.putAll(memory.graph().origins(ViewAddress.MAIN, others));

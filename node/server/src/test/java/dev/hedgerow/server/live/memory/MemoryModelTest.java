@@ -82,6 +82,11 @@ final class MemoryModelTest {
                     .toList();
         }
 
+        void propose() {
+            proposed =
+                    new Delta(new LinkedHashSet<>(own.added()), new LinkedHashSet<>(own.removed()));
+        }
+
         void drop(String text) {
             for (Fact fact : facts()) {
                 if (fact.text().equals(text) && !own.added().remove(fact)) {
@@ -293,10 +298,7 @@ final class MemoryModelTest {
     private void proposed(Learner learner, JsonNode answer) {
         steps.add("  proposed " + answer);
         learner.review = Optional.ofNullable(answer.path("review").asString(null));
-        learner.proposed =
-                new Delta(
-                        new LinkedHashSet<>(learner.own.added()),
-                        new LinkedHashSet<>(learner.own.removed()));
+        learner.propose();
         if (learner.review.isEmpty()) {
             assertThat(learner.own).isEqualTo(new Delta());
         } else if (state(learner.review.get()).equals("merged")) {
@@ -406,6 +408,10 @@ final class MemoryModelTest {
                             learner.own.added(),
                             learner.own.removed())
                     .forEach(facts -> facts.removeIf(fact -> ids.contains(fact.id())));
+        }
+        if (!row.get("op").asString().equals("insert")) {
+            // A row that returns moves the review to the head.
+            learner.propose();
         }
     }
 

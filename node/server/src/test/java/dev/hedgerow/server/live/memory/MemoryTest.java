@@ -3,6 +3,7 @@ package dev.hedgerow.server.live.memory;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.memory.LiveMemory.Agent;
@@ -21,11 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The tools of a memory, and reviews that cover a standing branch up to a commit. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 final class MemoryTest {
     private static final Map<String, ?> ALL = Map.of("limit", 100);
     private final AtomicInteger serial = new AtomicInteger();
@@ -289,21 +293,74 @@ final class MemoryTest {
         assertThat(robin.recall(ALL)).hasSize(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "again by itself",
+                "by another before the merge",
+                "by another after the merge"
+            })
+    void factWhoseDeletionWasLeftOutDoesNotOutlastALaterDeletion(String deletion) {
+        Map<String, ?> fact =
+                Map.of("facts", List.of(robin.remember("Anna lives in Oslo.", "Anna")));
+        publish(robin);
+        robin.call("forget", fact);
+        robin.remember("Bob keeps bees.");
+        Reading review = memory.read(robin.propose());
+        String rest =
+                ok(review.leaveOut(review.row("Anna lives in Oslo."), "Still true")).text("commit");
+        Runnable byAnother =
+                () -> {
+                    wren.call("forget", fact);
+                    publish(wren);
+                };
+        if (deletion.contains("itself")) {
+            assertThat(robin.recall(Map.of("about", List.of("Anna"), "query", "Oslo"))).hasSize(1);
+            robin.call("forget", fact);
+        } else if (deletion.contains("before")) {
+            byAnother.run();
+        }
+        ok(review.act("merge", Map.of("ifFrom", rest)));
+        if (deletion.contains("after")) {
+            byAnother.run();
+        }
+        assertThat(robin.recall(ALL)).containsExactly("Bob keeps bees.");
+    }
+
     @Test
-    void factWhoseDeletionWasLeftOutDoesNotOutlastALaterDeletion() {
+    void laterFactsThatALeaveOutBringsIntoAReviewMustBeRead() {
         String id = robin.remember("Anna lives in Oslo.");
         publish(robin);
         robin.call("forget", Map.of("facts", List.of(id)));
-        robin.remember("Bob keeps bees.");
         Reading review = memory.read(robin.propose());
-        ok(review.leaveOut(review.row("Anna lives in Oslo."), "Still true"));
-        ok(memory.read(review.id()).merge());
-        assertThat(memory.main())
-                .containsExactlyInAnyOrder("Anna lives in Oslo.", "Bob keeps bees.");
+        robin.remember("Unseen.");
+        String rest =
+                ok(review.leaveOut(review.row("Anna lives in Oslo."), "Still true")).text("commit");
+        assertThat(review.act("merge", Map.of("ifFrom", rest)).code())
+                .isEqualTo("precondition_failed");
+        assertThat(review.act("merge", Map.of()).code()).isEqualTo("precondition_failed");
+        assertThat(memory.read(review.id()).facts("insert")).containsExactly("Unseen.");
+    }
 
-        wren.call("forget", Map.of("facts", List.of(id)));
+    @Test
+    void textThatMainHasDeletedIsRememberedAgainDuringAConflict() {
+        String id = wren.remember("Tea at five.", "X");
         publish(wren);
-        assertThat(robin.recall(ALL)).containsExactly("Bob keeps bees.");
+        robin.remember("X is odd.", "X");
+        wren.call("forget", Map.of("entities", List.of("X")));
+        publish(wren);
+        assertThat(robin.remember("Tea at five.")).isNotEqualTo(id);
+        assertThat(robin.recall(ALL)).containsExactlyInAnyOrder("X is odd.", "Tea at five.");
+    }
+
+    @Test
+    void forgettingOverHttpTakesAFactOutOfTheOpenReview() {
+        Agent agent = robin.overHttp();
+        String card = agent.remember("The card is 4111.");
+        agent.remember("Second.");
+        String review =
+                agent.call("forget", Map.of("facts", List.of(card))).get("review").asString();
+        assertThat(memory.read(review).facts("insert")).containsExactly("Second.");
     }
 
     @Test
