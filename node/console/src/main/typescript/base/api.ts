@@ -892,7 +892,7 @@ export interface Forget {
     /** Names; the facts about them go too */
     entities?: string[];
     links?: MemoryLink[];
-    /** Whether a review is opened afterwards, unless one is open */
+    /** Whether a review is opened afterwards. An open one is updated only if something was deleted. */
     propose?: boolean;
 }
 
@@ -1207,7 +1207,7 @@ export interface LeaveOut {
 
 /** The result of a request to leave rows out. */
 export interface LeaveOutResult {
-    /** The `ifFrom` for the merge of the rest; absent if there are dependents that were not allowed to go */
+    /** The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if there are dependents that were not allowed to go */
     commit?: string;
     /** With the dependents */
     rows: number;
@@ -1378,8 +1378,10 @@ export interface MemoryWrite {
     ids: string[];
     /** Those of these ids whose text was there before */
     known: string[];
-    /** The element ids of the deleted nodes, at most 100; an erasure takes them */
+    /** The element ids of the deleted nodes, at most 100, the entities first; an erasure takes them */
     deleted: string[];
+    /** The number of all deleted facts */
+    deletedFacts: number;
     /** If the request has opened a review */
     proposal?: MemoryProposal;
     notices: MemoryNotice[];
@@ -2091,7 +2093,7 @@ export interface Release {
 export interface Remember {
     facts?: NewFact[];
     links?: MemoryLink[];
-    /** Whether a review is opened afterwards, unless one is open */
+    /** Whether a review is opened afterwards. An open one is updated only if something was deleted. */
     propose?: boolean;
 }
 

@@ -6,6 +6,7 @@ import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.PrivateFolders;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
@@ -178,6 +179,10 @@ public final class ManagedNode implements AutoCloseable {
                     "%s is a file, or has other files and no database: name a new or empty directory"
                             .formatted(directory));
         }
+        // The node would warn that others could read a directory with the usual permissions.
+        if (!Files.exists(directory)) {
+            var _ = PrivateFolders.make(directory);
+        }
         Files.createDirectories(directory.resolve("logs"));
     }
 
@@ -250,7 +255,14 @@ public final class ManagedNode implements AutoCloseable {
         }
         return ClientException.local(
                 Failure.UNAVAILABLE,
-                "The node of %s %s. See %s. %s".formatted(directory, how, output, printed()));
+                "The node of %s %s. See %s. %s".formatted(directory, how, output, cause()));
+    }
+
+    /** The node's own last word, without the log before it and the shell's report after it. */
+    private String cause() {
+        String all = printed().replaceAll("(?m)^\\[\\d+]\\+ +Exit .*", "").strip();
+        int own = all.lastIndexOf("\nhedgerow: ");
+        return own < 0 ? all : all.substring(own + "\nhedgerow: ".length());
     }
 
     /** Whether the node runs, so that a request would not have to start it. */

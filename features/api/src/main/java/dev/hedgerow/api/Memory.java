@@ -61,7 +61,9 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      *
      * @param ids of the given facts, in their order
      * @param known those of these ids whose text was there before
-     * @param deleted the element ids of the deleted nodes, at most 100; an erasure takes them
+     * @param deleted the element ids of the deleted nodes, at most 100, the entities first; an
+     *     erasure takes them
+     * @param deletedFacts the number of all deleted facts
      * @param proposal if the request has opened a review
      */
     @SchemaName("MemoryWrite")
@@ -69,6 +71,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             List<String> ids,
             List<String> known,
             List<String> deleted,
+            long deletedFacts,
             Optional<Proposal> proposal,
             List<Notice> notices,
             List<String> warnings) {}

@@ -351,6 +351,10 @@ final class LeaveOuts {
                     rows.stream()
                             .map(Row::key)
                             .collect(Collectors.toCollection(LinkedHashSet::new));
+            if (review.isStanding()) {
+                addRelationships(keys, base, source);
+                keys.removeAll(review.part().orElseThrow().without());
+            }
             int selected = keys.size();
             addDependents(keys, base, source);
             if (review.isStanding()) {
@@ -424,16 +428,20 @@ final class LeaveOuts {
                         || step.category() == SchemaStep.Category.CHECKED);
     }
 
-    /** A fact that returns is about the same entities as before. */
+    /**
+     * A fact is left out with its relationships: a new one takes them along, and one that returns
+     * is about the same entities as before.
+     */
     private static void addRelationships(Set<EntityKey> keys, GraphView base, GraphView source) {
+        EdgeType relationships = base.schema().edges().getFirst();
         for (EntityKey key : List.copyOf(keys)) {
-            if (key instanceof EntityKey.NodeKey node
-                    && node.type().equals(OpenRow.NODE)
-                    && RowViews.find(source, node).isEmpty()) {
-                for (Edge edge : base.outgoing(node, base.schema().edges().getFirst())) {
-                    if (RowViews.find(source, edge.target()).isPresent()
-                            && RowViews.find(source, edge.entity()).isEmpty()) {
-                        keys.add(edge.entity());
+            if (key instanceof EntityKey.NodeKey node && node.type().equals(OpenRow.NODE)) {
+                boolean isNew = RowViews.find(base, node).isEmpty();
+                if (isNew || RowViews.find(source, node).isEmpty()) {
+                    for (Edge edge : (isNew ? source : base).outgoing(node, relationships)) {
+                        if (RowViews.find(source, edge.target()).isPresent()) {
+                            keys.add(edge.entity());
+                        }
                     }
                 }
             }

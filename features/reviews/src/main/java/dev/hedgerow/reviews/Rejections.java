@@ -1,6 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review.LeftOut;
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 record Rejections(Core core, Events events) {
     /**
      * Rejects a review. Returns false, and does nothing, for an ordinary review and for an agent
-     * that withdraws its own.
+     * that may not merge and withdraws its own.
      *
      * @param seen the commit of the review that the caller has read
      */
@@ -43,9 +44,15 @@ record Rejections(Core core, Events events) {
             Call call, Graph graph, StoredReview review, Optional<CommitTimestamp> seen, End end) {
         Principal principal = call.principal();
         if (!review.isStanding()
-                || core.store()
-                        .transact(tx -> GraphSettings.standingFor(tx, graph.id(), review.from()))
-                        .equals(Optional.of(principal.actor()))) {
+                || (!Authorizer.allows(
+                                principal,
+                                Privilege.APPROVE,
+                                graph.entry(),
+                                graph.branch(review.into()))
+                        && core.store()
+                                .transact(tx ->
+                                        GraphSettings.standingFor(tx, graph.id(), review.from()))
+                                .equals(Optional.of(principal.actor())))) {
             return false;
         }
         var _ =

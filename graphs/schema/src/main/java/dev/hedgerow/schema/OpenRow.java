@@ -327,24 +327,29 @@ public record OpenRow(
                 : text.substring(0, text.offsetByCodePoints(0, CAPTION_CHARACTERS)) + "…";
     }
 
+    /** The longest string of a row that nothing but a UUID names, with its property. */
+    public Optional<Map.Entry<String, Object>> captionText() {
+        return naming().values().stream().allMatch(OpenRow::isOpaque)
+                ? properties.entrySet().stream()
+                        .filter(each ->
+                                each.getValue() instanceof String text
+                                        && !text.isBlank()
+                                        && !isOpaque(text))
+                        .max(Comparator.comparingInt(each -> each.getValue().toString().length()))
+                : Optional.empty();
+    }
+
     /**
      * The row for people: {@code Entity {name: "Ada"}}. A row that only a UUID names shows the
      * beginning of its longest string.
      */
     public String caption() {
         Map<String, Object> naming = naming();
-        if (naming.values().stream().allMatch(OpenRow::isOpaque)) {
-            properties.entrySet().stream()
-                    .filter(each ->
-                            each.getValue() instanceof String text
-                                    && !text.isBlank()
-                                    && !isOpaque(text))
-                    .max(Comparator.comparingInt(each -> each.getValue().toString().length()))
-                    .ifPresent(each -> {
-                        naming.clear();
-                        naming.put(each.getKey(), beginning(each.getValue().toString()));
-                    });
-        }
+        captionText()
+                .ifPresent(each -> {
+                    naming.clear();
+                    naming.put(each.getKey(), beginning(each.getValue().toString()));
+                });
         String label = type();
         return naming.isEmpty()
                 ? label + " " + id

@@ -180,27 +180,22 @@ public final class McpCommand {
      */
     private int converse(HedgerowClient agent, Optional<String> memory, Runnable revoke)
             throws IOException {
-        Optional<String> reviewed;
-        try {
-            reviewed =
-                    memory.filter(graph ->
-                            agent.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph)).reviewed());
-        } catch (RuntimeException e) {
-            revoke.run();
-            throw e;
-        }
         // A signal can arrive while the end of the input is handled, and must wait for that.
         var end =
                 new FutureTask<>(
                         () -> {
-                            reviewed.ifPresent(graph -> propose(agent, graph));
+                            memory.ifPresent(graph -> propose(agent, graph));
                             revoke.run();
                         },
                         0);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> runOnce(end)));
         try {
+            // A graph that is no memory fails the start, which the user sees.
+            memory.ifPresent(graph -> {
+                var _ = agent.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph));
+            });
             // An earlier conversation can have been killed before it proposed.
-            reviewed.ifPresent(graph -> propose(agent, graph));
+            memory.ifPresent(graph -> propose(agent, graph));
             return relay(memory.map(agent::memoryTools).orElseGet(agent::mcp));
         } finally {
             runOnce(end);
@@ -220,11 +215,14 @@ public final class McpCommand {
 
     private void propose(HedgerowClient agent, String graph) {
         try {
-            var _ =
-                    agent.call(
-                            MemoryEndpoints.PROPOSE,
-                            new MemoryEndpoints.ProposeRequest(
-                                    graph, new Memory.Propose(Optional.empty())));
+            // Main can have been protected during the conversation.
+            if (agent.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph)).reviewed()) {
+                var _ =
+                        agent.call(
+                                MemoryEndpoints.PROPOSE,
+                                new MemoryEndpoints.ProposeRequest(
+                                        graph, new Memory.Propose(Optional.empty())));
+            }
         } catch (ClientException | HedgerowException e) {
             session.terminal()
                     .err()

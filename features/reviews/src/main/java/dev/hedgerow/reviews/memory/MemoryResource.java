@@ -137,6 +137,7 @@ public record MemoryResource(Core core, MemoryReviews standing) {
                 result.ids(),
                 result.known(),
                 result.deleted(),
+                result.deletedFacts(),
                 proposal,
                 notices(memory),
                 warnings);

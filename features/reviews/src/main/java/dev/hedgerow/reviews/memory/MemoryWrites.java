@@ -48,7 +48,7 @@ final class MemoryWrites {
               MERGE (b:Entity {name: link.to})
               MERGE (a)-[:$(link.type)]->(b)
             }
-            RETURN unknown, deleted, added\
+            RETURN unknown, deleted, added, size(deleted)\
             """;
 
     private static final String IDS =
@@ -77,11 +77,11 @@ final class MemoryWrites {
                      MATCH (same:Fact {text: f.text}) RETURN same
                    } + COLLECT { UNWIND $entities AS each MATCH (e:Entity {name: each}) RETURN e } AS nodes
               UNWIND CASE WHEN unknown = [] THEN nodes ELSE [] END AS node
-              WITH DISTINCT node, elementId(node) AS gone
+              WITH DISTINCT node, elementId(node) AS gone, toInteger(node:Fact) AS isFact ORDER BY isFact
               DETACH DELETE node
-              RETURN collect(gone)[..100] AS deleted
+              RETURN collect(gone)[..100] AS deleted, sum(isFact) AS facts
             }
-            RETURN unknown, deleted\
+            RETURN unknown, deleted, [], facts\
             """;
 
     private MemoryWrites() {}
@@ -97,7 +97,7 @@ final class MemoryWrites {
     }
 
     /** See {@link Memory.Written}. */
-    record Result(List<String> ids, List<String> known, List<String> deleted) {}
+    record Result(List<String> ids, List<String> known, List<String> deleted, long deletedFacts) {}
 
     static Write remember(Memory.Remember request) {
         List<Memory.NewFact> given = Arguments.list("facts", request.facts(), Arguments.ITEMS_MAX);
@@ -115,11 +115,14 @@ final class MemoryWrites {
             Arguments.list("replaces", fact.replaces(), Arguments.NAMES_MAX)
                     .forEach(id -> replaced.add(Arguments.number(id)));
         }
-        var facts = new ArrayList<Map<String, Object>>();
-        about.forEach(
-                (text, names) -> facts.add(Map.of("text", text, "about", List.copyOf(names))));
 
         return (memory, unmerged, key) -> {
+            var names =
+                    new EntityNames(
+                            memory, about.values().stream().flatMap(LinkedHashSet::stream), links);
+            var facts = new ArrayList<Map<String, Object>>();
+            about.forEach((text, entities) ->
+                    facts.add(Map.of("text", text, "about", names.of(entities))));
             Map<String, Object> parameters =
                     Map.of(
                             "facts",
@@ -127,7 +130,7 @@ final class MemoryWrites {
                             "replaced",
                             List.copyOf(replaced),
                             "links",
-                            links,
+                            names.links(),
                             "unseen",
                             unmerged.isEmpty() ? List.of() : unseen(memory, unmerged, texts));
             return remembered(
@@ -187,8 +190,7 @@ final class MemoryWrites {
         // Another conversation can have forgotten a known fact since the statement.
         Function<List<String>, List<String>> idsOf =
                 all -> all.stream().map(text -> ids.getOrDefault(text, "")).toList();
-        return new Result(
-                idsOf.apply(texts), row.isEmpty() ? List.of() : idsOf.apply(known), deleted(row));
+        return result(idsOf.apply(texts), row.isEmpty() ? List.of() : idsOf.apply(known), row);
     }
 
     static Write forget(Memory.Forget request) {
@@ -202,23 +204,27 @@ final class MemoryWrites {
         if (facts.isEmpty() && entities.isEmpty() && links.isEmpty()) {
             throw Call.invalid("There is nothing to forget: give 'facts', 'entities' or 'links'");
         }
-        Map<String, Object> parameters =
-                Map.of("facts", facts, "entities", entities, "links", links);
-        return (memory, unmerged, key) ->
-                new Result(
-                        List.of(),
-                        List.of(),
-                        deleted(
-                                checked(
-                                        memory.write(FORGET, parameters, "Forget", key),
-                                        unmerged.isPresent())));
+        return (memory, unmerged, key) -> {
+            var names = new EntityNames(memory, entities.stream(), links);
+            Map<String, Object> parameters =
+                    Map.of("facts", facts, "entities", names.of(entities), "links", names.links());
+            return result(
+                    List.of(),
+                    List.of(),
+                    checked(memory.write(FORGET, parameters, "Forget", key), unmerged.isPresent()));
+        };
     }
 
-    private static List<String> deleted(Optional<List<@Nullable Object>> row) {
-        return row.stream()
-                .flatMap(cells -> MemoryBranch.list(cells, 1).stream())
-                .map(String::valueOf)
-                .toList();
+    private static Result result(
+            List<String> ids, List<String> known, Optional<List<@Nullable Object>> row) {
+        return new Result(
+                ids,
+                known,
+                row.stream()
+                        .flatMap(cells -> MemoryBranch.list(cells, 1).stream())
+                        .map(String::valueOf)
+                        .toList(),
+                row.map(cells -> (Long) cells.get(3)).orElse(0L));
     }
 
     /**

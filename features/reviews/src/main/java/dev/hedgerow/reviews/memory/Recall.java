@@ -131,6 +131,10 @@ record Recall(MemoryBranch memory, ViewAddress at, Optional<QueryRequest.Merged>
                                         + NEWEST
                                         + FOUND,
                                 parameters);
+        if (query.isPresent() && answer.rows().isEmpty() && !parameters.containsKey("meaning")) {
+            warnings.add(
+                    "Only words were compared, not meaning. Try other words, 'about', or no arguments.");
+        }
         var rows = new LinkedHashMap<String, List<@Nullable Object>>();
         var entities = new LinkedHashSet<>(about);
         for (List<@Nullable Object> row : answer.rows()) {

@@ -161,7 +161,9 @@ final class NodeIdentity {
         }
         OpenRow open = OpenRow.of(rows.values(node, row));
         return Stream.concat(
-                        open.naming().values().stream(),
+                        Stream.concat(
+                                open.naming().values().stream(),
+                                open.captionText().map(Map.Entry::getValue).stream()),
                         names.stream().map(open.properties()::get).filter(String.class::isInstance))
                 .map(String::valueOf);
     }

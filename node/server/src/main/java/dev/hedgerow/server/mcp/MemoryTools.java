@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryTools {
     private static final int DATE_CHARS = 10;
     private static final int CHANGES_MAX = 10;
+    private static final int ERASED_MAX = 30;
 
     private MemoryTools() {}
 
@@ -101,6 +103,10 @@ final class MemoryTools {
                     "note",
                     "The unchanged facts were known. To give one other entities, replace it with itself.");
         }
+        if (!ReadTools.list(written, "deleted").isEmpty()) {
+            content.put(
+                    "reminder", "Links were not replaced: forget those that are no longer true.");
+        }
         return answer(call, written, content);
     }
 
@@ -116,22 +122,31 @@ final class MemoryTools {
                         MemoryEndpoints.FORGET,
                         new MemoryEndpoints.ForgetRequest(call.graph(), body));
         List<?> deleted = ReadTools.list(written, "deleted");
-        var content = new LinkedHashMap<String, Object>();
+        Map<String, Object> content = ReadTools.fields(written, "deletedFacts");
         content.put(
                 "note",
                 "Forgotten. The history keeps it"
                         + (deleted.isEmpty()
                                 ? "."
-                                : ", unless the user erases it with: "
-                                        + call.command(
-                                                "erase %s Node %s"
-                                                        .formatted(
-                                                                call.graph(),
-                                                                deleted.getFirst()))));
-        if (deleted.size() > 1) {
-            content.put("erase_also", deleted.subList(1, deleted.size()));
-        }
+                                : deleted.size() > ERASED_MAX
+                                        ? ". To erase so much, the user should read: hedgerow help memory-tools"
+                                        : ", unless the user erases it, permanently, with: "
+                                                + erase(call, deleted)));
         return answer(call, written, content);
+    }
+
+    /** An erasure takes one node. */
+    private static String erase(ToolCall call, List<?> nodes) {
+        Function<Object, String> command =
+                id -> call.command("erase %s Node %s --yes".formatted(call.graph(), id));
+        return nodes.size() == 1
+                ? command.apply(nodes.getFirst())
+                : "for id in %s; do %s; done"
+                        .formatted(
+                                nodes.stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(" ")),
+                                command.apply("$id"));
     }
 
     private static ToolAnswer recall(ToolCall call) {
@@ -201,11 +216,12 @@ final class MemoryTools {
         content.put("link", call.link(call.graph(), review));
         content.put(
                 "next_step",
-                "Tell the user that a review waits at `link`, or with: "
-                        + call.command(
-                                call.caller().directory().isPresent()
-                                        ? "console"
-                                        : "review show %s %s".formatted(call.graph(), review)));
+                call.caller().directory().isPresent()
+                        ? "Tell the user that a review waits. `link` works while this command runs, which also signs in and opens it: "
+                                + call.command("console")
+                        : "Tell the user that a review waits at `link`, or with: "
+                                + call.command(
+                                        "review show %s %s".formatted(call.graph(), review)));
     }
 
     private static ToolAnswer query(ToolCall call) {

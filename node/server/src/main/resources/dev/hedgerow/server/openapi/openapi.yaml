@@ -3033,7 +3033,7 @@ components:
         facts: {type: array, items: {type: string}, maxItems: 100, description: Ids}
         entities: {type: array, items: {type: string}, maxItems: 100, description: "Names; the facts about them go too"}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
-        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards, unless one is open"}
+        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was deleted."}
       additionalProperties: false
     Fork:
       description: "A request to fork a graph."
@@ -3311,7 +3311,7 @@ components:
       type: object
       required: [rows, dependents, changes]
       properties:
-        commit: {type: string, description: "The `ifFrom` for the merge of the rest; absent if there are dependents that were not allowed to go"}
+        commit: {type: string, description: "The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if there are dependents that were not allowed to go"}
         rows: {type: integer, description: "With the dependents"}
         dependents: {type: integer}
         changes: {type: array, items: {type: string}, description: "The first 100 dependents, a line each"}
@@ -3467,11 +3467,12 @@ components:
     MemoryWrite:
       description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but `known` and `deleted` are empty."
       type: object
-      required: [ids, known, deleted, notices, warnings]
+      required: [ids, known, deleted, deletedFacts, notices, warnings]
       properties:
         ids: {type: array, items: {type: string}, description: "Of the given facts, in their order"}
         known: {type: array, items: {type: string}, description: "Those of these ids whose text was there before"}
-        deleted: {type: array, items: {type: string}, description: "The element ids of the deleted nodes, at most 100; an erasure takes them"}
+        deleted: {type: array, items: {type: string}, description: "The element ids of the deleted nodes, at most 100, the entities first; an erasure takes them"}
+        deletedFacts: {type: integer, description: "The number of all deleted facts"}
         proposal: {$ref: "#/components/schemas/MemoryProposal", description: "If the request has opened a review"}
         notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
         warnings: {type: array, items: {type: string}}
@@ -4105,7 +4106,7 @@ components:
       properties:
         facts: {type: array, items: {$ref: "#/components/schemas/NewFact"}, maxItems: 100}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
-        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards, unless one is open"}
+        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was deleted."}
       additionalProperties: false
     RemovedSource:
       description: "The graph that no longer has a source."

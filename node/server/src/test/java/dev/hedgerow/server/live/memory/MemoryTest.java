@@ -190,8 +190,15 @@ final class MemoryTest {
                         "links",
                         List.of(Map.of("from", "Anna", "type", "WORKS_WITH", "to", "Bob"))));
         assertThat(robin.call("recall", Map.of()).has("links")).isFalse();
-        assertThat(robin.call("forget", Map.of("entities", List.of("Anna"))).get("note").asString())
-                .contains("history", "hedgerow erase " + memory.name() + " Node ");
+        robin.remember("Anna sings.", "ANNA");
+        JsonNode forgotten = robin.call("forget", Map.of("entities", List.of("anna")));
+        assertThat(forgotten.get("deletedFacts").asInt()).isEqualTo(2);
+        assertThat(forgotten.get("note").asString())
+                .contains("history")
+                .containsPattern(
+                        "for id in( [-0-9a-f]{36}){3}; do hedgerow erase m\\d+ Node \\$id --yes; done");
+        assertThat(robin.call("recall", Map.of("query", "honey")).at("/warnings/0").asString())
+                .contains("Only words");
         assertThat(robin.recall(ALL)).containsExactly("Bob keeps bees.");
     }
 
@@ -274,6 +281,45 @@ final class MemoryTest {
         assertThat(robin.call("recall", Map.of()).has("notices")).isFalse();
         assertThat(memory.read(robin.propose()).facts("insert"))
                 .containsExactly("Anna keeps bees.");
+    }
+
+    @Test
+    void erasureOfAFactReachesTheTextsOfItsReviewAndNotice() {
+        robin.remember("Ada has diabetes.", "Ada");
+        Reading review =
+                memory.read(
+                        robin.call("propose", Map.of("message", "Ada has diabetes."))
+                                .get("review")
+                                .asString());
+        JsonNode fact = review.row("Ada has diabetes.");
+        ok(
+                review.act(
+                        "leave-out",
+                        Map.of(
+                                "ids",
+                                List.of(fact.at("/view/id")),
+                                "ifFrom",
+                                review.effect().get("fromCommit"),
+                                "reason",
+                                "Private")));
+        String erasure =
+                ok(memory.person(
+                                "POST",
+                                "/erase",
+                                Map.of("type", "Node", "key", List.of(fact.get("key")))))
+                        .text("id");
+        assertThat(server.ended(erasure).get("state").asString()).isEqualTo("succeeded");
+        assertThat(memory.get("/reviews/" + review.id()) + " " + robin.call("recall", Map.of()))
+                .contains("has left changes out")
+                .doesNotContain("diabetes");
+    }
+
+    @Test
+    void administratorRejectsTheReviewOfItsOwnMemory() {
+        var administrator = new Agent(memory, server.token(), false);
+        administrator.remember("Wrong.");
+        ok(memory.read(administrator.propose()).reject("no"));
+        assertThat(administrator.recall(ALL)).isEmpty();
     }
 
     @Test
