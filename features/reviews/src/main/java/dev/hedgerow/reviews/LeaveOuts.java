@@ -338,15 +338,7 @@ final class LeaveOuts {
         List<Row> rows = opened.index().select(ids);
         GraphView source = opened.source();
         try (GraphView base = graph.view(at)) {
-            if (!Stream.concat(
-                            Schemas.compare(base.schema(), source.schema()).stream(),
-                            Schemas.compare(source.schema(), opened.index().preview().schema())
-                                    .stream())
-                    .allMatch(LeaveOuts::keepsRows)) {
-                throw wrongState(
-                        review,
-                        "has other types or properties than the merge base or the result: change it with Cypher");
-            }
+            requireSameTypes(review, base, opened);
             Set<EntityKey> keys =
                     rows.stream()
                             .map(Row::key)
@@ -357,10 +349,7 @@ final class LeaveOuts {
             }
             int selected = keys.size();
             addDependents(keys, base, source);
-            if (review.isStanding()) {
-                addRelationships(keys, base, source);
-                keys.removeAll(review.part().orElseThrow().without());
-            }
+            review.part().ifPresent(part -> keys.removeAll(part.without()));
             requireSameMeaning(review, keys, base, source);
             List<String> lines =
                     RowReverts.lines(
@@ -390,6 +379,20 @@ final class LeaveOuts {
                                             - Math.min(count - selected, RowReverts.LINES_MAX)),
                             lines.size()),
                     lines.stream().limit(RowReverts.LINES_MAX).toList());
+        }
+    }
+
+    private static void requireSameTypes(
+            StoredReview review, GraphView base, ReviewChanges.Opened opened) {
+        GraphView source = opened.source();
+        if (!Stream.concat(
+                        Schemas.compare(base.schema(), source.schema()).stream(),
+                        Schemas.compare(source.schema(), opened.index().preview().schema())
+                                .stream())
+                .allMatch(LeaveOuts::keepsRows)) {
+            throw wrongState(
+                    review,
+                    "has other types or properties than the merge base or the result: change it with Cypher");
         }
     }
 

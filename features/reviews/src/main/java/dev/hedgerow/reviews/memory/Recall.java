@@ -28,8 +28,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds facts in one state of a memory. Words (BM25) and meaning each give a ranking, and
- * reciprocal rank fusion combines them.
+ * Finds facts in one state of a memory. Words (BM25) and meaning each give a ranking, and a fact
+ * gets the sum of its min-max normalized scores (Bruch, Gai and Ingber, "An Analysis of Fusion
+ * Functions for Hybrid Retrieval", TOIS 2023). Unlike a fusion of ranks, that lets a clear match by
+ * words stay ahead of vague ones by both.
  *
  * @param merged a merge to preview
  */
@@ -56,21 +58,32 @@ record Recall(MemoryBranch memory, ViewAddress at, Optional<QueryRequest.Merged>
     private static final String WORDS =
             """
             COLLECT {
-              CALL hedgerow.search.text($words, $query, {limit: $depth, among: among}) YIELD entity
-              RETURN entity
+              CALL hedgerow.search.text($words, $query, {limit: $depth, among: among}) YIELD entity, score
+              RETURN [entity, score]
             }\
             """;
 
     private static final String MEANING =
             """
             COLLECT {
-              CALL hedgerow.search.vector($meaning, $vector, {limit: $depth, among: among}) YIELD entity
-              RETURN entity
+              CALL hedgerow.search.vector($meaning, $vector, {limit: $depth, among: among}) YIELD entity, score
+              RETURN [entity, score]
             }\
             """;
 
-    private static final String RANKED =
-            "CALL hedgerow.search.fuse([%s], {limit: $limit}) YIELD entity AS f, rank\nWITH f ORDER BY rank\n";
+    /** Follows a list of rankings. A fact without any of the words has the BM25 score 0. */
+    private static final String FUSED =
+            """
+            AS rankings
+            UNWIND range(0, size(rankings) - 1) AS i
+            WITH i, rankings[i] AS hits
+            WITH hits, hits[0][1] AS best,
+                 CASE WHEN i = 0 AND size(hits) < $depth THEN 0 ELSE hits[-1][1] END AS worst
+            UNWIND hits AS hit
+            WITH hit[0] AS f,
+                 sum(CASE WHEN best > worst THEN (hit[1] - worst) / (best - worst) ELSE 1 END) AS total
+            ORDER BY total DESC, elementId(f) DESC LIMIT $limit
+            """;
 
     /**
      * The ids of remembered facts begin with their time (UUID version 7), and those of imported
@@ -162,11 +175,8 @@ record Recall(MemoryBranch memory, ViewAddress at, Optional<QueryRequest.Merged>
         meaning.ifPresent(index ->
                 parameters.putAll(Map.of("meaning", index.name(), "vector", embed(query, index))));
         String among = List.of().equals(parameters.get("about")) ? ALL : ABOUT;
-        return read(
-                among
-                        + RANKED.formatted(meaning.isEmpty() ? WORDS : WORDS + ", " + MEANING)
-                        + FOUND,
-                parameters);
+        String rankings = meaning.isEmpty() ? WORDS : WORDS + ", " + MEANING;
+        return read(among + "WITH [" + rankings + "] " + FUSED + FOUND, parameters);
     }
 
     private VectorValue embed(String query, LabelRule index) {

@@ -21,12 +21,16 @@ final class WorkerProcess implements AutoCloseable {
     /** JUnit interrupts a test long before; this is for one that ignores the interrupt. */
     private static final Duration CLASS_TIMEOUT = Duration.ofMinutes(20);
 
+    /** A class of the long tier can have several tests that may each take half an hour. */
+    private static final Duration LONG_CLASS_TIMEOUT = Duration.ofHours(3);
+
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final String suite;
     private final Process process;
     private final BufferedReader output;
     private final Writer input;
+    private final Duration timeout;
     private boolean lost;
 
     /**
@@ -42,6 +46,7 @@ final class WorkerProcess implements AutoCloseable {
         // the nodes of a test exit before C2 has paid for its CPU time
         builder.environment().putIfAbsent("HEDGEROW_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
         this.suite = suite;
+        this.timeout = tags.equals(Tier.ALL.tags()) ? LONG_CLASS_TIMEOUT : CLASS_TIMEOUT;
         this.process = builder.redirectErrorStream(true).start();
         this.output = process.inputReader(StandardCharsets.UTF_8);
         this.input = process.outputWriter(StandardCharsets.UTF_8);
@@ -60,7 +65,7 @@ final class WorkerProcess implements AutoCloseable {
         long start = System.nanoTime();
         var finished = new CompletableFuture<Boolean>();
         var _ =
-                finished.completeOnTimeout(false, CLASS_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                finished.completeOnTimeout(false, timeout.toSeconds(), TimeUnit.SECONDS)
                         .thenAccept(inTime -> {
                             if (!inTime) {
                                 kill();
@@ -74,8 +79,7 @@ final class WorkerProcess implements AutoCloseable {
         }
         if (lost) {
             String reason =
-                    "the JVM exited, or was killed after %d minutes"
-                            .formatted(CLASS_TIMEOUT.toMinutes());
+                    "the JVM exited, or was killed after %d minutes".formatted(timeout.toMinutes());
             events.add(new WorkerEvent(Kind.FAILED, name, reason));
         }
         if (events.isEmpty()) {
