@@ -199,16 +199,27 @@ public record MemoryResource(Core core, MemoryReviews standing) {
         var warnings = new ArrayList<String>();
         Memory.Recalled found =
                 request.at().isPresent()
-                        ? new Recall(memory, past(memory, request.at().get()), Optional.empty())
-                                .run(request)
+                        ? recallPast(memory, past(memory, request.at().get()), request)
                         : read(memory, warnings, state -> state.run(request));
         warnings.addAll(found.warnings());
         return new Memory.Recalled(
                 found.facts(), found.entities(), found.links(), notices(memory), warnings);
     }
 
+    private static Memory.Recalled recallPast(
+            MemoryBranch memory, ViewAddress.AtTime at, Memory.Recall request) {
+        return at.time().isBefore(memory.graph().branch(Branch.MAIN).created().instant())
+                ? new Memory.Recalled(
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of("The memory did not exist at that time."))
+                : new Recall(memory, at, Optional.empty()).run(request);
+    }
+
     /** An address could name the branch of another agent, so only a time is accepted. */
-    private static ViewAddress past(MemoryBranch memory, String time) {
+    private static ViewAddress.AtTime past(MemoryBranch memory, String time) {
         try {
             if (ViewAddress.parse(
                             (memory.exists() ? memory.name() : Branch.MAIN) + "@" + time.strip())

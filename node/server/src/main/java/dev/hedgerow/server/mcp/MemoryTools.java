@@ -130,7 +130,7 @@ final class MemoryTools {
                                 ? "."
                                 : deleted.size() > ERASED_MAX
                                         ? ". To erase so much, the user should read: hedgerow help memory-tools"
-                                        : ", unless the user erases it, permanently, with: "
+                                        : ", and what was replaced or forgotten before. The user can erase what this call has deleted, permanently, with: "
                                                 + erase(call, deleted)));
         return answer(call, written, content);
     }

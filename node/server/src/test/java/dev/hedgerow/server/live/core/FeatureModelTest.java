@@ -32,6 +32,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,6 +79,7 @@ final class FeatureModelTest {
     private boolean isOpen;
     private int serial;
     private int approvals;
+    private final List<String> facts = new ArrayList<>();
 
     private record Person(String mail, String name, int v) {}
 
@@ -131,6 +134,7 @@ final class FeatureModelTest {
                                     this::erase,
                                     this::erase,
                                     this::searchByMeaning,
+                                    this::remember,
                                     this::hibernate,
                                     this::restoreBackup,
                                     this::move));
@@ -166,6 +170,7 @@ final class FeatureModelTest {
             run(
                     "main",
                     "CREATE VECTOR INDEX meaning FOR (p:P) ON p.embedding OPTIONS {indexConfig: {`hedgerow.embed`: 'name'}}");
+            ok(server.ask(server.token(), "PUT", SHOP + "/memory", null));
         }
         protect(true);
         ok(
@@ -567,6 +572,74 @@ final class FeatureModelTest {
                             Metric.COSINE.distance(target, EmbeddingServer.vector(name)),
                             offset(1e-6));
         }
+    }
+
+    /**
+     * The review of a memory keeps its commit, what was left out, and the notice for its agent,
+     * whatever happens to the graph.
+     */
+    private void remember() {
+        if (!isOpen) {
+            return;
+        }
+        String agent =
+                ok(server.post(
+                                "/v1/tokens",
+                                Map.of("name", "robin", "right", "write", "branches", "agent/")))
+                        .text("token");
+        BiFunction<String, Map<String, ?>, JsonNode> tool =
+                (name, body) ->
+                        ok(server.ask(agent, "POST", SHOP + "/memory/" + name, body)).json();
+        Consumer<String> remember =
+                text ->
+                        tool.apply(
+                                "remember",
+                                Map.of("facts", List.of(Map.of("text", text)), "propose", false));
+        story.add("remember");
+        String wrong = word();
+        facts.add(word());
+        List.of(facts.getLast(), wrong).forEach(remember);
+        String review = "/reviews/" + tool.apply("propose", Map.of()).get("review").asString();
+        String commit = ok(server.get(SHOP + review)).text("commit");
+        String later = word();
+        remember.accept(later);
+        JsonNode row =
+                ok(server.get(SHOP + review + "/changes"))
+                        .json()
+                        .get("changes")
+                        .valueStream()
+                        .filter(each -> each.at("/data/text").asString().equals(wrong))
+                        .findFirst()
+                        .orElseThrow();
+        ok(
+                post(
+                        review + "/leave-out",
+                        Map.of(
+                                "ids",
+                                List.of(row.at("/view/id").asString()),
+                                "ifFrom",
+                                commit,
+                                "reason",
+                                "untrue")));
+        List.<Runnable>of(
+                        this::move,
+                        this::hibernate,
+                        this::erase,
+                        () -> done(server, post("/compact", Map.of())))
+                .get(random.nextInt(4))
+                .run();
+        ok(post(review + "/merge", Map.of()));
+        assertThat(
+                        run(head(SHOP), "MATCH (f:Fact) RETURN f.text")
+                                .get("rows")
+                                .valueStream()
+                                .map(each -> each.get(0).asString()))
+                .containsExactlyInAnyOrderElementsOf(facts);
+        facts.add(later);
+        JsonNode recalled = tool.apply("recall", Map.of("limit", 100));
+        assertThat(recalled.get("facts").findValuesAsString("text"))
+                .containsExactlyInAnyOrderElementsOf(facts);
+        assertThat(recalled.get("notices").findValuesAsString("reason")).containsExactly("untrue");
     }
 
     private void hibernate() {

@@ -178,6 +178,7 @@ final class MemoryTest {
                 .containsExactly("Bob keeps bees.");
         assertThat(robin.recall(Map.of("query", "Anna", "at", before)))
                 .containsExactly("Anna lives in Oslo.");
+        assertThat(robin.recall(Map.of("at", "2020-01-01"))).isEmpty();
         assertThat(
                         robin.call("query", Map.of("cypher", "MATCH (f:Fact) RETURN count(f)"))
                                 .at("/rows/0/0")
