@@ -57,7 +57,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
 
     /**
      * The result of remembering or forgetting. A request that is repeated with its idempotency key
-     * gets the same {@code ids}, but {@code known} and {@code deleted} are empty.
+     * gets the same {@code ids}, but reports nothing as known or deleted.
      *
      * @param ids of the given facts, in their order
      * @param known those of these ids whose text was there before

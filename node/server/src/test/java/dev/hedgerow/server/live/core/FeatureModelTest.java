@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
 
 import dev.hedgerow.core.Core;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -452,22 +453,29 @@ final class FeatureModelTest {
                                 branch,
                                 "cypher",
                                 "CREATE (:P {k: 'x', mail: 'x', name: 'x', v: 1})")));
-        boolean sleeps = random.nextInt(3) == 0;
-        if (sleeps) {
-            hibernate();
-        }
         story.add("expire");
         var request =
                 Map.of("tasks", List.of(Map.of("action", "expire-branches", "graph", "shop")));
-        do {
-            server.ended(
-                    ok(server.post("/v1/operations", request))
-                            .json()
-                            .at("/operations/0/id")
-                            .asString());
-            assertThat(ok(server.get(SHOP)).json().get("hibernated").asBoolean()).isEqualTo(sleeps);
-            sleeps = false;
-        } while (branches().contains('"' + branch + '"'));
+        Consumer<Boolean> expires =
+                sleeps -> {
+                    server.ended(
+                            ok(server.post("/v1/operations", request))
+                                    .json()
+                                    .at("/operations/0/id")
+                                    .asString());
+                    assertThat(ok(server.get(SHOP)).json().get("hibernated").asBoolean())
+                            .isEqualTo(sleeps);
+                };
+        if (random.nextInt(3) == 0) {
+            // The search for missing vectors after the last write can wake the graph.
+            Eventually.holds(() -> {
+                hibernate();
+                expires.accept(true);
+            });
+        }
+        while (branches().contains('"' + branch + '"')) {
+            expires.accept(false);
+        }
         assertThat(ok(server.get(SHOP + "/schedules")).body()).contains("expire-branches");
     }
 
@@ -642,8 +650,9 @@ final class FeatureModelTest {
         assertThat(recalled.get("notices").findValuesAsString("reason")).containsExactly("untrue");
     }
 
+    /** Vectors that are computed meanwhile keep a graph awake. */
     private void hibernate() {
-        done(server, post("/hibernate", Map.of()));
+        Eventually.holds(() -> done(server, post("/hibernate", Map.of())));
     }
 
     private void move() {

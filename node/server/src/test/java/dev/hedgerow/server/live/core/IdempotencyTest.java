@@ -617,7 +617,7 @@ class IdempotencyTest {
         }
         if (json.has("notices")) {
             // a memory answers a repetition from the present state
-            json.remove(List.of("known", "deleted"));
+            json.remove(List.of("known", "deleted", "deletedFacts"));
         }
         if (json.has("heartbeatAt")) {
             // a heartbeat of the cell can arrive meanwhile
