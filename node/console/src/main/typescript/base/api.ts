@@ -1372,7 +1372,7 @@ export interface MemoryRows {
     warnings: string[];
 }
 
-/** The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but `known` and `deleted` are empty. */
+/** The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but reports nothing as known or deleted. */
 export interface MemoryWrite {
     /** Of the given facts, in their order */
     ids: string[];

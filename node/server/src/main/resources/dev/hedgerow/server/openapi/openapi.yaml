@@ -3465,7 +3465,7 @@ components:
         notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
         warnings: {type: array, items: {type: string}}
     MemoryWrite:
-      description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but `known` and `deleted` are empty."
+      description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but reports nothing as known or deleted."
       type: object
       required: [ids, known, deleted, deletedFacts, notices, warnings]
       properties:
