@@ -1,6 +1,7 @@
 package dev.hedgerow.core;
 
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,8 +21,10 @@ public final class Form implements AutoCloseable {
      * A file of the form.
      *
      * @param content opens it from the beginning
+     * @param onDisk for random access; the file is deleted with the form
      */
-    public record File(String name, long bytes, Supplier<InputStream> content) {
+    public record File(
+            String name, long bytes, Supplier<InputStream> content, Supplier<Path> onDisk) {
 
         public InputStream open() {
             return content.get();

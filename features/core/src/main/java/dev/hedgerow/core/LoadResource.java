@@ -8,6 +8,7 @@ import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.LoadRequest;
@@ -161,8 +162,13 @@ public final class LoadResource {
                                 read.accept(rows);
                                 load.progress().at(rows, bytes);
                             };
-                    return account.bind(
-                            () -> work.apply(request(principal, graph, load, progress)));
+                    try {
+                        return account.bind(
+                                () -> work.apply(request(principal, graph, load, progress)));
+                    } finally {
+                        // A source can hold memory of the account.
+                        load.sources().forEach(RowSource::close);
+                    }
                 });
     }
 
@@ -248,10 +254,10 @@ public final class LoadResource {
             this.form = form;
             Optional<Set<String>> nulls = form.field("nulls").map(FormInputs::words);
             for (String text : form.fields("node")) {
-                csv(CsvLayout.node(text), nulls);
+                table(CsvLayout.node(text), nulls);
             }
             for (String text : form.fields("edge")) {
-                csv(CsvLayout.edge(text), nulls);
+                table(CsvLayout.edge(text), nulls);
             }
             for (String name : form.fields("rows")) {
                 Form.File file = file(name);
@@ -269,13 +275,15 @@ public final class LoadResource {
             return words;
         }
 
-        private void csv(CsvLayout mapping, Optional<Set<String>> nulls) {
+        private void table(CsvLayout mapping, Optional<Set<String>> nulls) {
             Form.File file = file(mapping.file().toString());
             sources.add(
-                    Csv.of(
-                            nulls.map(mapping::withNullWords).orElse(mapping),
-                            file.open(),
-                            OptionalLong.of(file.bytes())));
+                    Parquet.isNamed(mapping.file())
+                            ? Parquet.of(mapping, file.onDisk().get())
+                            : Csv.of(
+                                    nulls.map(mapping::withNullWords).orElse(mapping),
+                                    file.open(),
+                                    OptionalLong.of(file.bytes())));
         }
 
         private Form.File file(String name) {

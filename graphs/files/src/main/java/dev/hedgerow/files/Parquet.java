@@ -1,5 +1,6 @@
 package dev.hedgerow.files;
 
+import dev.hedgerow.files.parquet.MappedParquetSource;
 import dev.hedgerow.files.parquet.ParquetSource;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -24,7 +25,22 @@ public final class Parquet {
      *     RowSource#next}; those of the memory
      */
     public static RowSource open(Path file, ResourceAccount memory) {
-        return new ParquetSource(file, memory);
+        return new ParquetSource(file, file.toString(), memory);
+    }
+
+    /** Whether the name of a file is that of this format. */
+    public static boolean isNamed(Path file) {
+        return file.toString().matches("(?is).*\\.(parquet|pq)");
+    }
+
+    /**
+     * Like {@link #open}, with a mapping as for CSV. The file is opened for its first row, within
+     * the account that is {@linkplain ResourceAccount#current current} then.
+     *
+     * @param content has the bytes of the mapping's file
+     */
+    public static RowSource of(CsvLayout mapping, Path content) {
+        return new MappedParquetSource(mapping, content);
     }
 
     /**
@@ -32,7 +48,7 @@ public final class Parquet {
      * language.
      */
     public static Map<String, String> declaredTypes(Path file, ResourceAccount memory) {
-        try (var source = new ParquetSource(file, memory)) {
+        try (var source = new ParquetSource(file, file.toString(), memory)) {
             return source.declaredTypes();
         }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * {@link java.math.BigDecimal} (with a point or an exponent, at most 1,000 digits, the exponent
  * within 1,000), {@link List} or {@link Map}. The graph parses them.
  */
-public sealed interface Row {
+public sealed interface Row extends RowSource.Part {
     /** Where the row begins. */
     SourceLocation place();
 

@@ -33,6 +33,17 @@ public interface RowSource extends AutoCloseable {
      */
     Optional<Row> next();
 
+    /** What a source reads at a time. */
+    sealed interface Part permits Row, RowBatch {}
+
+    /**
+     * Like {@link #next}, with many rows at once if the input is a table. A caller uses only one of
+     * the two.
+     */
+    default Optional<Part> nextPart() {
+        return next().map(Part.class::cast);
+    }
+
     /** The number of bytes that were read so far, including the read-ahead buffer. */
     long bytesRead();
 

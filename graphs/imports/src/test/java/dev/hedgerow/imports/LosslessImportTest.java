@@ -107,9 +107,6 @@ class LosslessImportTest {
                                         each.kind(), each.column(), each.rows(), each.examples()))
                 .containsExactly("NOT_FINITE score 2 [Infinity, NaN]", "NOT_FINITE parts 1 [NaN]");
         assertThat(rows(proposal)).contains("[1.5,null]").doesNotContain("NaN");
-        var load = ParquetFile.of("T=" + parquet("not-finite"), false).orElseThrow();
-        assertThatThrownBy(() -> load.convert(folder))
-                .hasMessageContaining("column 'parts' has NaN");
     }
 
     @Test

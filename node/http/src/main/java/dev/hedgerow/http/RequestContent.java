@@ -3,6 +3,7 @@ package dev.hedgerow.http;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Form;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.JsonSize;
@@ -10,6 +11,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.MultiPart;
@@ -142,8 +147,28 @@ final class RequestContent implements HttpCall.Content {
         }
     }
 
-    private static Form form(MultiPartFormData.Parts parts, String filePart) {
-        var form = new Form(parts::close);
+    /** The file of a part. A small part is in memory, and gets a copy. */
+    private Path onDisk(MultiPart.Part part, List<Path> copies) {
+        if (part instanceof MultiPart.PathPart stored) {
+            return stored.getPath();
+        }
+        try (InputStream content = Content.Source.asInputStream(part.createContentSource())) {
+            copies.add(Files.createTempFile(settings.folder(), "part", ".tmp"));
+            return Files.write(copies.getLast(), content.readAllBytes());
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(
+                    e, "The file %s cannot be stored".formatted(part.getFileName()));
+        }
+    }
+
+    private Form form(MultiPartFormData.Parts parts, String filePart) {
+        var copies = new ArrayList<Path>();
+        var form =
+                new Form(() -> {
+                    try (parts) {
+                        copies.forEach(DurableFiles::delete);
+                    }
+                });
         try {
             for (MultiPart.Part part : parts) {
                 String name = part.getName();
@@ -157,9 +182,8 @@ final class RequestContent implements HttpCall.Content {
                             new Form.File(
                                     file,
                                     part.getLength(),
-                                    () ->
-                                            Content.Source.asInputStream(
-                                                    part.createContentSource())));
+                                    () -> Content.Source.asInputStream(part.createContentSource()),
+                                    () -> onDisk(part, copies)));
                 } else if (name != null) {
                     form.add(name, part.getContentAsString(StandardCharsets.UTF_8));
                 }

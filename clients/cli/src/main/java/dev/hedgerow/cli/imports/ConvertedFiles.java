@@ -4,7 +4,6 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.Load;
 import dev.hedgerow.exports.ExportReader;
 import dev.hedgerow.exports.Manifest;
-import dev.hedgerow.imports.ParquetFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Files that are converted to JSONL before they are sent, because a node cannot read them. */
@@ -20,7 +18,7 @@ public final class ConvertedFiles {
     private ConvertedFiles() {}
 
     /**
-     * The same load, with its Parquet files and exports as JSONL.
+     * The same load, with its exports as JSONL.
      *
      * @param folder for the converted files
      */
@@ -35,26 +33,12 @@ public final class ConvertedFiles {
         }
         return new Load(
                 load.branch(),
-                remaining(load.nodes(), false, rows, folder),
-                remaining(load.edges(), true, rows, folder),
+                load.nodes(),
+                load.edges(),
                 rows,
                 load.message(),
                 load.key(),
                 load.options());
-    }
-
-    private static List<String> remaining(
-            List<String> mappings, boolean edge, List<Path> rows, Path folder) {
-        List<String> remaining = new ArrayList<>();
-        for (String mapping : mappings) {
-            Optional<ParquetFile> file = ParquetFile.of(mapping, edge);
-            if (file.isPresent()) {
-                rows.addAll(file.get().convert(folder.resolve("rows" + rows.size())));
-            } else {
-                remaining.add(mapping);
-            }
-        }
-        return remaining;
     }
 
     /** The same failure with places in the original files. */

@@ -67,6 +67,10 @@ record Field(SchemaElement element, List<Field> children) {
                 && List.of(types).contains(element.getConverted_type());
     }
 
+    boolean is(org.apache.parquet.format.Type physical) {
+        return !isGroup() && element.getType() == physical;
+    }
+
     /** The physical type, without annotations. */
     Type physical() {
         var repetition = Type.Repetition.valueOf(element.getRepetition_type().name());

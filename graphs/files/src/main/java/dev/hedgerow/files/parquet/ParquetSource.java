@@ -1,11 +1,10 @@
 package dev.hedgerow.files.parquet;
 
+import dev.hedgerow.files.BatchSource;
 import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Parquet;
-import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.files.RowSource;
-import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.column.page.PageReader;
@@ -37,14 +37,14 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rows of a Parquet file on the caller's thread; see {@link Parquet}. */
 // Thrift calls every field nullable; a missing one is reported as damage
 @SuppressWarnings("NullAway")
-public final class ParquetSource implements RowSource {
+public final class ParquetSource extends BatchSource {
     /** The length of the footer, and the magic number. */
     private static final int TAIL_BYTES = 8;
 
     /** The heap that a byte of the footer can take once it is decoded. */
     private static final int FOOTER_FACTOR = 24;
 
-    private final Path file;
+    private final String file;
     private final ResourceAccount memory;
     private final FileChannel channel;
     private final long bytes;
@@ -53,16 +53,20 @@ public final class ParquetSource implements RowSource {
     private final MessageType physical;
     private final Iterator<RowGroup> groups;
     private final Map<ColumnDescriptor, ColumnPages> columns = new LinkedHashMap<>();
-    private @Nullable RecordReader<Map<String, @Nullable Object>> records;
+    private final RowAssembler assembler;
+    private @Nullable RecordReader<RowAssembler> records;
     private long footerBytes;
     private long leftInGroup;
     private long number;
 
-    public ParquetSource(Path file, ResourceAccount memory) {
+    /**
+     * @param file the name that the user knows
+     */
+    public ParquetSource(Path path, String file, ResourceAccount memory) {
         this.file = file;
         this.memory = memory;
         try {
-            channel = FileChannel.open(file);
+            channel = FileChannel.open(path);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot read " + file);
         }
@@ -74,6 +78,7 @@ public final class ParquetSource implements RowSource {
                     new MessageType(
                             "row", schema.children().stream().map(Field::physical).toList());
             groups = footer.getRow_groups().iterator();
+            assembler = new RowAssembler(schema);
         } catch (IOException | RuntimeException e) {
             close();
             throw failed(e);
@@ -101,6 +106,10 @@ public final class ParquetSource implements RowSource {
             throw new IOException("it is encrypted");
         }
         return read;
+    }
+
+    List<String> columnNames() {
+        return schema.children().stream().map(Field::name).toList();
     }
 
     /** See {@link Parquet#declaredTypes}. */
@@ -146,31 +155,40 @@ public final class ParquetSource implements RowSource {
 
     @Override
     public String name() {
-        return file.toString();
+        return file;
     }
 
     @Override
-    public Optional<Row> next() {
+    public Optional<Part> nextPart() {
+        long first = number + 1;
         try {
-            while (leftInGroup <= 0) {
-                if (!groups.hasNext()) {
-                    return Optional.empty();
+            while (!assembler.isFull() && (leftInGroup > 0 || groups.hasNext())) {
+                if (leftInGroup <= 0) {
+                    open(groups.next());
+                } else {
+                    var _ = Objects.requireNonNull(records).read();
+                    leftInGroup--;
+                    number++;
                 }
-                open(groups.next());
             }
-            Map<String, @Nullable Object> values = Objects.requireNonNull(records).read();
-            leftInGroup--;
-            return Optional.of(
-                    new Row.NodeRow(
-                            new SourceLocation(name(), ++number),
-                            RowOperation.DEFAULT,
-                            JsonObjects.TYPE,
-                            Optional.empty(),
-                            Optional.empty(),
-                            values));
         } catch (RuntimeException e) {
             throw failed(e);
         }
+        if (number < first) {
+            return Optional.empty();
+        }
+        var values = new LinkedHashMap<String, ValueVector>();
+        assembler.take().forEach(vector -> values.put(vector.name(), vector));
+        long[] rows = LongStream.rangeClosed(first, number).toArray();
+        return Optional.of(
+                new RowBatch(
+                        file,
+                        rows,
+                        JsonObjects.TYPE,
+                        values,
+                        Optional.empty(),
+                        List.of(),
+                        List.of()));
     }
 
     private void open(RowGroup group) {
@@ -209,7 +227,7 @@ public final class ParquetSource implements RowSource {
         records =
                 new ColumnIOFactory(footer.getCreated_by())
                         .getColumnIO(physical)
-                        .getRecordReader(pages, new RowAssembler(schema));
+                        .getRecordReader(pages, assembler);
     }
 
     private void releaseColumns() {

@@ -1,5 +1,7 @@
 package dev.hedgerow.files.parquet;
 
+import dev.hedgerow.files.RealList;
+import dev.hedgerow.files.ValueVector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -14,8 +16,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.LogicalType;
 import org.apache.parquet.format.TimeUnit;
@@ -29,6 +33,9 @@ final class ParquetValue {
     private static final long JULIAN_EPOCH = 2_440_588;
 
     private static final int DIGITS_MAX = 1_000;
+
+    private static final int NANOS_PER_MICRO = 1_000;
+    private static final LongFunction<Object> PLAIN = number -> number;
 
     private ParquetValue() {}
 
@@ -63,7 +70,7 @@ final class ParquetValue {
                             ? "24:00"
                             : LocalTime.ofNanoOfDay(Duration.of(time, unit).toNanos()).toString();
         }
-        return number -> number;
+        return PLAIN;
     }
 
     /** The conversion for a column of byte arrays. */
@@ -87,24 +94,59 @@ final class ParquetValue {
                             .toString();
         }
         if (logical.isSetFLOAT16()) {
-            return bytes -> of(Float.float16ToFloat(little(bytes).getShort()));
+            return bytes ->
+                    RealList.raw(RealList.widened(Float.float16ToFloat(little(bytes).getShort())));
         }
         return field.is(ConvertedType.INTERVAL)
                 ? ParquetValue::interval
                 : Base64.getEncoder()::encodeToString;
     }
 
-    /** The shortest decimal that identifies a finite number. */
-    static Object of(float number) {
-        return Float.isFinite(number) && Float.compare(number, -0f) != 0
-                ? new BigDecimal(Float.toString(number))
-                : (Object) (double) number;
+    /** Like {@link #ofInteger}, without an object for the usual columns. */
+    static ObjLongConsumer<ValueVector> integerAppender(Field field) {
+        LogicalType logical = field.logical();
+        LongFunction<Object> raw = ofInteger(field);
+        if (raw == PLAIN) {
+            return ValueVector::addInteger;
+        }
+        if (logical.isSetDATE() && field.is(Type.INT32)) {
+            return ValueVector::addDate;
+        }
+        if (!logical.isSetTIMESTAMP()) {
+            return (vector, number) -> vector.add(raw.apply(number));
+        }
+        long nanos = unit(logical.getTIMESTAMP().getUnit()).getDuration().toNanos();
+        return (vector, time) -> {
+            if (nanos == 1 && time % NANOS_PER_MICRO == 0) {
+                vector.addInstant(time / NANOS_PER_MICRO);
+            } else if (nanos > 1
+                    && time == time * (nanos / NANOS_PER_MICRO) / (nanos / NANOS_PER_MICRO)) {
+                vector.addInstant(time * (nanos / NANOS_PER_MICRO));
+            } else {
+                vector.add(raw.apply(time));
+            }
+        };
     }
 
-    static Object of(double number) {
-        return Double.isFinite(number) && Double.compare(number, -0.0) != 0
-                ? BigDecimal.valueOf(number)
-                : (Object) number;
+    /** Like {@link #ofBytes}, without an object for a string of ASCII. */
+    static BiConsumer<ValueVector, byte[]> bytesAppender(Field field) {
+        Function<byte[], Object> raw = ofBytes(field);
+        boolean isText = isString(field) && !field.is(Type.INT96);
+        return (vector, bytes) -> {
+            if (isText && isAscii(bytes)) {
+                vector.addText(bytes, 0, bytes.length);
+            } else {
+                vector.add(raw.apply(bytes));
+            }
+        };
+    }
+
+    private static boolean isAscii(byte[] bytes) {
+        int all = 0;
+        for (byte each : bytes) {
+            all |= each;
+        }
+        return all >= 0;
     }
 
     /** The type in the schema language of a column whose values alone would suggest another. */

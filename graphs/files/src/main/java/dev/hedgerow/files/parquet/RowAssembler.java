@@ -1,15 +1,24 @@
 package dev.hedgerow.files.parquet;
 
+import dev.hedgerow.files.RealList;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.ValueVector;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.IntStream;
 import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.Type;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.io.api.GroupConverter;
@@ -19,9 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the values of a record from the assembly automaton of parquet-java (Melnik et al.,
- * "Dremel", VLDB 2010), and builds maps and lists of raw values.
+ * "Dremel", VLDB 2010), and appends them to a vector for each column. Nested values become maps and
+ * lists.
  */
-final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object>> {
+final class RowAssembler extends RecordMaterializer<RowAssembler> {
     /**
      * About the heap that one row may take. A few bytes of a page can repeat a value without end.
      */
@@ -29,16 +39,42 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
 
     private static final int VALUE_BYTES = 32;
 
-    private final Group root;
+    private final Field schema;
+    private final Root root;
+    private ValueVector[] vectors = {};
+    private int rows;
+
+    /** The estimated memory of the current row, and of the earlier ones. */
     private long bytes;
 
+    private long batchBytes;
+
     RowAssembler(Field schema) {
-        root = new Group(schema, Optional.empty(), false, _ -> bytes = 0);
+        this.schema = schema;
+        root = new Root();
+        var _ = take();
+    }
+
+    boolean isFull() {
+        return rows == RowBatch.ROWS || batchBytes >= RowBatch.BYTES;
+    }
+
+    /** Returns the columns of the rows so far, and begins the next batch. */
+    List<ValueVector> take() {
+        List<ValueVector> taken = List.of(vectors);
+        vectors =
+                schema.children().stream()
+                        .map(Field::name)
+                        .map(ValueVector::new)
+                        .toArray(ValueVector[]::new);
+        rows = 0;
+        batchBytes = 0;
+        return taken;
     }
 
     @Override
-    public Map<String, @Nullable Object> getCurrentRecord() {
-        return root.members();
+    public RowAssembler getCurrentRecord() {
+        return this;
     }
 
     @Override
@@ -80,22 +116,211 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
                 && !repeated.name().equals(list.name() + "_tuple");
     }
 
+    /**
+     * @param column the top-level column that contains the field
+     */
+    private Converter converter(
+            Field field, String column, boolean isWrapper, Consumer<@Nullable Object> parent) {
+        if (!field.isGroup()) {
+            return new Leaf(field, parent);
+        }
+        if (isList(field) && wrapsElement(field)) {
+            Field element = field.children().getFirst().children().getFirst();
+            if (element.is(Type.FLOAT) || element.is(Type.DOUBLE)) {
+                return new Reals(element.is(Type.FLOAT), parent);
+            }
+        }
+        return new Group(field, column, isWrapper, parent);
+    }
+
+    private final class Root extends GroupConverter {
+        private final Converter[] children = new Converter[schema.children().size()];
+
+        /**
+         * The values of the current row in the columns that are repeated without a list around
+         * them.
+         */
+        private final Map<Integer, List<@Nullable Object>> repeated = new HashMap<>();
+
+        Root() {
+            for (int i = 0; i < children.length; i++) {
+                int column = i;
+                Field field = schema.children().get(i);
+                if (field.isRepeated()) {
+                    repeated.put(column, new ArrayList<>());
+                    children[i] =
+                            converter(
+                                    field,
+                                    field.name(),
+                                    false,
+                                    Objects.requireNonNull(repeated.get(column))::add);
+                } else if (field.isGroup()) {
+                    children[i] =
+                            converter(
+                                    field,
+                                    field.name(),
+                                    false,
+                                    value -> vectors[column].add(value));
+                } else {
+                    children[i] = new FlatLeaf(field, column);
+                }
+            }
+        }
+
+        @Override
+        public Converter getConverter(int index) {
+            return children[index];
+        }
+
+        @Override
+        public void start() {
+            bytes = 0;
+            count((long) Long.BYTES * children.length);
+        }
+
+        @Override
+        public void end() {
+            if (!repeated.isEmpty()) {
+                repeated.forEach((column, values) -> {
+                    vectors[column].add(new ArrayList<>(values));
+                    values.clear();
+                });
+            }
+            for (ValueVector vector : vectors) {
+                if (vector.size() == rows) {
+                    vector.addNull();
+                }
+            }
+            rows++;
+            batchBytes += bytes;
+        }
+    }
+
+    /** A top-level column of single values. */
+    private final class FlatLeaf extends PrimitiveConverter {
+        private final int column;
+        private final ObjLongConsumer<ValueVector> integer;
+        private final BiConsumer<ValueVector, byte[]> binary;
+
+        FlatLeaf(Field field, int column) {
+            this.column = column;
+            integer = ParquetValue.integerAppender(field);
+            binary = ParquetValue.bytesAppender(field);
+        }
+
+        @Override
+        public void addBinary(Binary value) {
+            count(value.length());
+            binary.accept(vectors[column], value.getBytesUnsafe());
+        }
+
+        @Override
+        public void addBoolean(boolean value) {
+            vectors[column].add(value);
+        }
+
+        @Override
+        public void addDouble(double value) {
+            vectors[column].addReal(value);
+        }
+
+        @Override
+        public void addFloat(float value) {
+            addDouble(RealList.widened(value));
+        }
+
+        @Override
+        public void addInt(int value) {
+            addLong(value);
+        }
+
+        @Override
+        public void addLong(long value) {
+            integer.accept(vectors[column], value);
+        }
+    }
+
+    /** A list of floats or doubles, which becomes a {@link RealList} unless it has a null. */
+    private final class Reals extends GroupConverter {
+        private final boolean isSingle;
+        private final Consumer<@Nullable Object> parent;
+        private final BitSet present = new BitSet();
+        private double[] values = new double[16];
+        private int size;
+
+        private final Converter element =
+                new PrimitiveConverter() {
+                    @Override
+                    public void addFloat(float value) {
+                        addDouble(value);
+                    }
+
+                    @Override
+                    public void addDouble(double value) {
+                        values[size] = value;
+                        present.set(size);
+                    }
+                };
+
+        private final Converter entry =
+                new GroupConverter() {
+                    @Override
+                    public Converter getConverter(int index) {
+                        return element;
+                    }
+
+                    @Override
+                    public void start() {
+                        count(VALUE_BYTES);
+                        values = size < values.length ? values : Arrays.copyOf(values, 2 * size);
+                    }
+
+                    @Override
+                    public void end() {
+                        size++;
+                    }
+                };
+
+        Reals(boolean isSingle, Consumer<@Nullable Object> parent) {
+            this.isSingle = isSingle;
+            this.parent = parent;
+        }
+
+        @Override
+        public Converter getConverter(int index) {
+            return entry;
+        }
+
+        @Override
+        public void start() {
+            size = 0;
+            present.clear();
+        }
+
+        @Override
+        public void end() {
+            var all = new RealList(Arrays.copyOf(values, size), isSingle);
+            parent.accept(
+                    present.cardinality() == size
+                            ? all
+                            : IntStream.range(0, size)
+                                    .<@Nullable Object>mapToObj(
+                                            i -> present.get(i) ? all.get(i) : null)
+                                    .toList());
+        }
+    }
+
     private final class Group extends GroupConverter {
         private final Field field;
 
-        /** The top-level column that contains the group; empty for the root. */
-        private final Optional<String> column;
+        private final String column;
 
         private final boolean isWrapper;
         private final Consumer<@Nullable Object> parent;
         private final List<Converter> children = new ArrayList<>();
         private final @Nullable Object[] values;
 
-        Group(
-                Field field,
-                Optional<String> column,
-                boolean isWrapper,
-                Consumer<@Nullable Object> parent) {
+        Group(Field field, String column, boolean isWrapper, Consumer<@Nullable Object> parent) {
             if (field.logical().isSetVARIANT()) {
                 throw new IllegalArgumentException(
                         "column '%s' is a VARIANT: write it as JSON".formatted(field.name()));
@@ -111,14 +336,7 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
                         child.isRepeated()
                                 ? value -> entries(index).add(value)
                                 : value -> values[index] = value;
-                children.add(
-                        child.isGroup()
-                                ? new Group(
-                                        child,
-                                        Optional.of(column.orElse(child.name())),
-                                        isList(field) && wrapsElement(field),
-                                        sink)
-                                : new Leaf(child, sink));
+                children.add(converter(child, column, isList(field) && wrapsElement(field), sink));
             }
         }
 
@@ -142,15 +360,11 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
 
         @Override
         public void end() {
-            if (this == root) {
-                parent.accept(null);
-            } else {
-                parent.accept(
-                        isWrapper || isList(field) ? values[0] : isMap(field) ? map() : members());
-            }
+            parent.accept(
+                    isWrapper || isList(field) ? values[0] : isMap(field) ? map() : members());
         }
 
-        Map<String, @Nullable Object> members() {
+        private Map<String, @Nullable Object> members() {
             var members = LinkedHashMap.<String, @Nullable Object>newLinkedHashMap(values.length);
             for (int i = 0; i < values.length; i++) {
                 members.put(field.children().get(i).name(), values[i]);
@@ -166,7 +380,7 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
                 if (map.containsKey(key)) {
                     throw new IllegalArgumentException(
                             "column '%s' has a map with a repeated key: write it as a list of structs"
-                                    .formatted(column.orElseThrow()));
+                                    .formatted(column));
                 }
                 map.put(key, parts.hasNext() ? parts.next() : null);
             }
@@ -203,12 +417,12 @@ final class RowAssembler extends RecordMaterializer<Map<String, @Nullable Object
 
         @Override
         public void addDouble(double value) {
-            add(ParquetValue.of(value));
+            add(RealList.raw(value));
         }
 
         @Override
         public void addFloat(float value) {
-            add(ParquetValue.of(value));
+            addDouble(RealList.widened(value));
         }
 
         @Override

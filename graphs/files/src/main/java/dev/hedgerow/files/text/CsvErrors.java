@@ -75,14 +75,6 @@ final class CsvErrors {
                         UTF_8));
     }
 
-    static Row.BadRow noEndpoint(SourceLocation sourceLocation, String end, String column) {
-        return new Row.BadRow(
-                sourceLocation,
-                new Violation(
-                        sourceLocation.toString(),
-                        "the edge has no '" + end + "': column '" + column + "' is empty"));
-    }
-
     static Violation noColumn(
             SourceLocation sourceLocation, String target, String column, List<String> header) {
         return new Violation(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The fields of each record of a CSV file; see {@link Csv#fields}. */
 public final class CsvFields implements Iterator<List<@Nullable String>> {
     private final CsvRecords records = new CsvRecords();
-    private final Iterator<CsvRecords.Fields> iterator;
+    private final Iterator<CsvRecords> iterator;
 
     public CsvFields(InputStream bytes, char separator) {
         this.iterator =
@@ -41,13 +41,13 @@ public final class CsvFields implements Iterator<List<@Nullable String>> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        CsvRecords.Fields record = iterator.next();
-        var fields = new ArrayList<@Nullable String>();
-        for (String text : record.texts()) {
-            if (text.contains(CsvRecords.BROKEN)) {
-                throw invalid(CsvErrors.notUtf8(location(), String.valueOf(fields.size() + 1)));
-            }
-            fields.add(text.isEmpty() && !record.quoted().get(fields.size()) ? null : text);
+        CsvRecords record = iterator.next();
+        if (record.broken() >= 0) {
+            throw invalid(CsvErrors.notUtf8(location(), String.valueOf(record.broken() + 1)));
+        }
+        var fields = new ArrayList<@Nullable String>(record.size());
+        for (int i = 0; i < record.size(); i++) {
+            fields.add(record.isEmpty(i) && !record.isQuoted(i) ? null : record.text(i));
         }
         return fields;
     }

@@ -1,18 +1,19 @@
 package dev.hedgerow.files.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import de.siegmar.fastcsv.reader.CsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.RecordType;
 import dev.hedgerow.files.Csv;
+import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.ValueVector;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Arrays;
 import java.util.List;
 
-/**
- * Collects the fields of one record at a time, and whether they were quoted or were not valid
- * UTF-8.
- */
-final class CsvRecords extends CsvCallbackHandler<CsvRecords.Fields> {
+/** The fields of the record that was read last, in UTF-8 and without their quotes. */
+final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
     /** Replaces bytes that are not UTF-8: a code point that no text may contain. */
     static final String BROKEN = "\uFFFF";
 
@@ -21,15 +22,69 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords.Fields> {
 
     static final String TOO_MANY_FIELDS = "too many fields";
 
+    private final int[] offsets = new int[Csv.MAX_COLUMNS + 1];
+    private final boolean[] quoted = new boolean[Csv.MAX_COLUMNS];
+    private byte[] bytes = new byte[1024];
+    private int size;
+    private int broken;
     private long characters;
     private long line = 1;
-    private List<String> fields = new ArrayList<>();
-    private BitSet quoted = new BitSet();
     private RecordType recordType = RecordType.DATA;
 
-    /** The first line of the current record. */
+    /** The first line of the record. */
     long line() {
         return line;
+    }
+
+    int size() {
+        return size;
+    }
+
+    int bytes() {
+        return offsets[size];
+    }
+
+    /** The first field that is not valid in the file's encoding, or -1. */
+    int broken() {
+        return broken;
+    }
+
+    boolean isQuoted(int field) {
+        return quoted[field];
+    }
+
+    /** A field beyond the last is empty too. */
+    boolean isEmpty(int field) {
+        return field >= size || offsets[field] == offsets[field + 1];
+    }
+
+    String text(int field) {
+        return isEmpty(field)
+                ? ""
+                : new String(bytes, offsets[field], offsets[field + 1] - offsets[field], UTF_8);
+    }
+
+    List<String> texts() {
+        var texts = new ArrayList<String>(size);
+        for (int field = 0; field < size; field++) {
+            texts.add(text(field));
+        }
+        return texts;
+    }
+
+    /** Appends a field to a vector: null if it is one of the words, and not quoted. */
+    void copy(int field, byte[][] nullWords, ValueVector target) {
+        int from = offsets[field];
+        int to = offsets[field + 1];
+        for (byte[] word : nullWords) {
+            if (word.length == to - from
+                    && !quoted[field]
+                    && Arrays.equals(bytes, from, to, word, 0, word.length)) {
+                target.addNull();
+                return;
+            }
+        }
+        target.addText(bytes, from, to);
     }
 
     @Override
@@ -39,15 +94,15 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords.Fields> {
 
     @Override
     protected int getFieldCount() {
-        return fields.size();
+        return size;
     }
 
     @Override
     protected void beginRecord(long startingLineNumber) {
         line = startingLineNumber;
         characters = 0;
-        fields = new ArrayList<>();
-        quoted = new BitSet();
+        size = 0;
+        broken = -1;
         recordType = RecordType.DATA;
     }
 
@@ -57,11 +112,37 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords.Fields> {
         if (characters > Csv.MAX_RECORD_CHARACTERS) {
             throw new CsvParseException(TOO_LONG);
         }
-        if (fields.size() == Csv.MAX_COLUMNS) {
+        if (size == Csv.MAX_COLUMNS) {
             throw new CsvParseException(TOO_MANY_FIELDS);
         }
-        quoted.set(fields.size(), isQuoted);
-        fields.add(new String(buffer, offset, length));
+        int from = offsets[size];
+        byte[] target = room(from + length);
+        int all = 0;
+        for (int i = 0; i < length; i++) {
+            all |= buffer[offset + i];
+            target[from + i] = (byte) buffer[offset + i];
+        }
+        quoted[size] = isQuoted;
+        offsets[size + 1] =
+                from + (all < 0x80 ? length : encode(new String(buffer, offset, length)));
+        size++;
+    }
+
+    /** Writes a field that is not ASCII, and returns its bytes. */
+    private int encode(String text) {
+        if (broken < 0 && (text.contains(BROKEN) || !JsonTree.isWellFormed(text))) {
+            broken = size;
+        }
+        byte[] utf8 = text.getBytes(UTF_8);
+        System.arraycopy(utf8, 0, room(offsets[size] + utf8.length), offsets[size], utf8.length);
+        return utf8.length;
+    }
+
+    private byte[] room(int end) {
+        if (end > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(end, 2 * bytes.length));
+        }
+        return bytes;
     }
 
     @Override
@@ -75,16 +156,7 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords.Fields> {
     }
 
     @Override
-    protected Fields buildRecord() {
-        return new Fields(line, fields, quoted);
+    protected CsvRecords buildRecord() {
+        return this;
     }
-
-    /**
-     * A record.
-     *
-     * @param line where it begins
-     * @param texts the fields without their quotes
-     * @param quoted which fields were quoted
-     */
-    record Fields(long line, List<String> texts, BitSet quoted) {}
 }

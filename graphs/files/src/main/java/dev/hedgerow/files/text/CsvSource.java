@@ -4,10 +4,10 @@ import de.siegmar.fastcsv.reader.CloseableIterator;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import dev.hedgerow.files.BatchSource;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Violation;
 import java.io.BufferedReader;
@@ -18,23 +18,28 @@ import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads rows from a CSV file; see {@link Csv} for the format. */
-public final class CsvSource implements RowSource {
+public final class CsvSource extends BatchSource {
     /** The number of characters of the header that are searched for the separator. */
     private static final int HEADER_MAX = 1 << 16;
 
     private final CsvLayout mapping;
     private final Input input;
     private final CsvRecords records = new CsvRecords();
-    private final CloseableIterator<CsvRecords.Fields> iterator;
-    private Optional<CsvPlan> plan = Optional.empty();
+    private final CloseableIterator<CsvRecords> iterator;
+    private @Nullable CsvPlan plan;
     private final Optional<List<String>> columns;
+
+    /** A bad row, which follows the batch that it has ended. */
+    private Row.@Nullable BadRow pending;
+
     private boolean ended;
     private boolean isBroken;
 
@@ -65,7 +70,7 @@ public final class CsvSource implements RowSource {
                 new InputStreamReader(new BomSkippingStream(bytes), decoder), HEADER_MAX);
     }
 
-    static CloseableIterator<CsvRecords.Fields> iterator(
+    static CloseableIterator<CsvRecords> iterator(
             BufferedReader text, char separator, CsvRecords records) {
         return CsvReader.builder()
                 .allowUnclosedQuote(false)
@@ -119,73 +124,83 @@ public final class CsvSource implements RowSource {
     }
 
     @Override
-    public Optional<Row> next() {
-        if (ended) {
-            return Optional.empty();
-        }
+    public Optional<Part> nextPart() {
         try {
-            if (plan.isEmpty()) {
-                var first = readHeader();
-                if (first.isPresent()) {
-                    isBroken = plan.isEmpty();
-                    ended = isBroken;
-                    return first;
-                }
+            while (pending == null && !ended && (plan == null || !plan.isFull())) {
+                read();
             }
-            if (!iterator.hasNext()) {
-                ended = true;
-                return Optional.empty();
-            }
-            return Optional.of(plan.orElseThrow().row(iterator.next()));
         } catch (CsvParseException e) {
-            // An unclosed quote hides an unknown part of the file, so the rest cannot be
-            // trusted.
-            ended = true;
-            isBroken = true;
-            return Optional.of(CsvErrors.broken(new SourceLocation(name(), records.line()), e));
+            // An unclosed quote hides an unknown part of the file, so the rest cannot be trusted.
+            end(CsvErrors.broken(new SourceLocation(name(), records.line()), e));
         } catch (UncheckedIOException e) {
             throw Input.failed(
-                    name(),
-                    java.util.Objects.requireNonNullElseGet(
-                            e.getCause(), () -> new IOException(e)));
+                    name(), Objects.requireNonNullElseGet(e.getCause(), () -> new IOException(e)));
         }
+        if (plan != null && !plan.isEmpty()) {
+            return Optional.of(plan.take());
+        }
+        Optional<Part> bad = Optional.ofNullable(pending);
+        pending = null;
+        return bad;
+    }
+
+    private void read() {
+        if (!iterator.hasNext()) {
+            ended = true;
+            if (plan == null) {
+                end(
+                        1,
+                        new Violation(
+                                new SourceLocation(name(), 1).toString(),
+                                "the file has no header line"));
+            }
+        } else if (plan == null) {
+            readHeader(iterator.next());
+        } else {
+            pending = plan.add(iterator.next());
+        }
+    }
+
+    private void end(long line, Violation violation) {
+        end(new Row.BadRow(new SourceLocation(name(), line), violation));
+    }
+
+    private void end(Row.BadRow last) {
+        pending = last;
+        ended = true;
+        isBroken = true;
     }
 
     @Override
     public boolean isBroken() {
-        return isBroken;
+        return isBroken && pending == null;
     }
 
     /** The header of a file that has none. */
-    private static CsvRecords.Fields named(List<String> names, CsvRecords.Fields first) {
-        return new CsvRecords.Fields(
-                first.line(),
-                names.isEmpty()
-                        ? IntStream.rangeClosed(1, first.texts().size())
-                                .mapToObj(i -> "column_" + i)
-                                .toList()
-                        : names,
-                new BitSet());
+    private static List<String> named(List<String> names, int fields) {
+        return names.isEmpty()
+                ? IntStream.rangeClosed(1, fields).mapToObj(i -> "column_" + i).toList()
+                : names;
     }
 
-    /** Returns the problem of the header, or the first row of a file without one. */
-    private Optional<Row> readHeader() {
-        if (!iterator.hasNext()) {
-            var sourceLocation = new SourceLocation(name(), 1);
-            var violation = new Violation(sourceLocation.toString(), "the file has no header line");
-            return Optional.of(new Row.BadRow(sourceLocation, violation));
+    private void readHeader(CsvRecords first) {
+        var place = new SourceLocation(name(), first.line());
+        if (columns.isEmpty() && first.broken() >= 0) {
+            String problem = "the name of column " + (first.broken() + 1) + " is not UTF-8";
+            end(first.line(), new Violation(place.toString(), problem, CsvErrors.UTF_8));
+            return;
         }
-        var first = iterator.next();
-        var header = columns.map(names -> named(names, first)).orElse(first);
-        return switch (CsvPlan.of(mapping, header)) {
-            case CsvPlan.Made(CsvPlan made) -> {
-                plan = Optional.of(made);
-                yield columns.map(_ -> made.row(first));
+        List<String> header =
+                CsvPlan.unique(
+                        columns.map(names -> named(names, first.size())).orElseGet(first::texts));
+        switch (TablePlan.of(
+                mapping, header, place, column -> CsvPlan.hasOwnName(header, column))) {
+            case TablePlan.Made(TablePlan made) -> {
+                plan = new CsvPlan(mapping, header, made);
+                pending = columns.isPresent() ? plan.add(first) : null;
             }
-            case CsvPlan.Refused(Violation violation) ->
-                    Optional.of(
-                            new Row.BadRow(new SourceLocation(name(), header.line()), violation));
-        };
+            case TablePlan.Refused(Violation violation) -> end(first.line(), violation);
+        }
     }
 
     @Override

@@ -217,7 +217,7 @@ public final class Loader {
         private final RowIdentities identities;
         private final ExternalSorter sorter;
         private final MessageDigest digest = IdempotencyRecord.newDigest();
-        private final RowPrefetcher ahead;
+
         private final List<Row> kept = new ArrayList<>();
         private OptionalLong epoch = OptionalLong.empty();
         private long count;
@@ -243,14 +243,16 @@ public final class Loader {
             sorter =
                     new ExternalSorter(
                             graphContext.loads().folder(), graphContext.loads().partBytes());
-            ahead = new RowPrefetcher(request.sources(), graphContext.environment().threads());
+
             String mode = request.mode() == LoadRequest.Mode.MERGE ? "" : " " + request.mode();
             IdempotencyRecord.update(digest, "load " + request.branch() + mode);
         }
 
         void read() {
-            for (Row row = ahead.next(); row != null; row = ahead.next()) {
-                add(row);
+            for (RowSource source : request.sources()) {
+                while (source.next().orElse(null) instanceof Row row) {
+                    add(row);
+                }
             }
             progress();
         }
@@ -327,9 +329,7 @@ public final class Loader {
 
         @Override
         public void close() {
-            try (sorter) {
-                ahead.close();
-            }
+            sorter.close();
         }
     }
 
