@@ -11,87 +11,177 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Transport;
-import java.io.FileNotFoundException;
+import dev.hedgerow.kernel.Failure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.SequencedSet;
+import java.util.function.Supplier;
 
 /**
- * An import of files that describe a graph, which the node reads. Closing it cancels the work, and
- * deletes the files there.
+ * An import of files, which the node reads. Closing it cancels the work, and deletes the files
+ * there.
+ *
+ * <p>Only the node that has received the files knows the import. If a request reaches another one,
+ * after a failover or because a new graph was placed in another cell, the files are sent again.
  */
 public final class GraphImport implements AutoCloseable {
+    private static final int ATTEMPTS = 3;
+
     private final Transport transport;
     private final String id;
+    private final List<Upload> files;
+    private final Listener listener;
 
-    /** The part of a proposal that such files have. */
-    public record Proposal(String schema, Import.ProposedGraph graph) {}
+    /**
+     * Each graph that the requests have named, so that they reach its cell. The last is the current
+     * one.
+     */
+    private final SequencedSet<Optional<String>> routes = new LinkedHashSet<>();
 
-    GraphImport(Transport transport, String id) {
-        this.transport = transport;
-        this.id = id;
+    private Optional<Import.ImportChoices> choices = Optional.empty();
+
+    /**
+     * A file to send.
+     *
+     * @param name by which the choices know it
+     * @param path see {@link SendImportFileRequest}
+     */
+    public record Upload(Path content, String name, Optional<String> path) {}
+
+    /** Receives the progress of an import. */
+    public interface Listener extends Load.Listener {
+        /** Receives the progress of a proposal, in bytes. Its unit says what is read. */
+        void proposing(Operation.Progress progress);
     }
 
-    public void send(Path file) throws FileNotFoundException {
-        var request =
-                new SendImportFileRequest(id, String.valueOf(file.getFileName()), Optional.empty());
-        var _ =
-                transport.write(
-                        transport
-                                .request(ImportEndpoints.SEND_IMPORT_FILE, request)
-                                .header("Content-Type", Endpoint.BYTES)
-                                .PUT(BodyPublishers.ofFile(file)),
-                        Import.ImportFile.class);
+    GraphImport(Transport transport, String id, List<Upload> files, Listener listener) {
+        this.transport = transport;
+        this.id = id;
+        this.files = List.copyOf(files);
+        this.listener = listener;
     }
 
     /**
-     * Reads the files, and writes nothing.
+     * Sends the files, and lets the node read them. It writes nothing.
      *
-     * @param separators of the fields of edge lists, by the names of the files that need one
+     * @param result a record with the fields of the proposal that the caller needs
      */
-    public Proposal propose(Map<String, String> separators, Consumer<Operation.Progress> progress) {
-        var files = new HashMap<String, Import.FileChoice>();
-        separators.forEach((name, each) -> files.put(name, Import.FileChoice.separatedBy(each)));
-        var request =
-                new ProposeImportRequest(
-                        id,
-                        Optional.empty(),
-                        new Import.ImportChoices(
-                                Optional.empty(),
-                                Optional.of(files),
-                                Optional.empty(),
-                                Optional.empty()));
+    public <P> P propose(Import.ImportChoices chosen, Class<P> result) {
+        choices = Optional.of(chosen);
+        routes.addLast(chosen.graph());
+        send();
+        return persistently(() -> proposal(result), this::send);
+    }
+
+    private <P> P proposal(Class<P> result) {
+        var request = new ProposeImportRequest(id, routes.getLast(), choices.orElseThrow());
         return LongRunningCall.await(
                 transport,
                 transport.request(ImportEndpoints.PROPOSE_IMPORT, request),
-                Proposal.class,
-                progress);
+                result,
+                listener::proposing);
     }
 
-    /** Creates the proposed graph. After a failure, there is none. */
-    public WriteResult create(String graph, String message, Consumer<Operation.Progress> progress) {
-        var request =
-                new LoadImportRequest(
-                        id,
-                        Optional.empty(),
-                        new Import.LoadImport(graph, Optional.of(true), Optional.of(message)));
-        return LongRunningCall.await(
-                        transport,
-                        transport.request(ImportEndpoints.LOAD_IMPORT, request),
-                        Import.LoadedImport.class,
-                        progress)
-                .written();
+    private void send() {
+        long total = files.stream().mapToLong(file -> file.content().toFile().length()).sum();
+        long sent = 0;
+        for (Upload file : files) {
+            long before = sent;
+            long size = file.content().toFile().length();
+            var request = new SendImportFileRequest(id, file.name(), file.path(), routes.getLast());
+            HttpRequest.BodyPublisher body =
+                    BodyPublishers.ofInputStream(() ->
+                            new Load.CountedStream(
+                                    open(file.content()),
+                                    bytes -> listener.sent(before + bytes, total)));
+            var _ =
+                    transport.write(
+                            transport
+                                    .request(ImportEndpoints.SEND_IMPORT_FILE, request)
+                                    .header("Content-Type", Endpoint.BYTES)
+                                    .PUT(
+                                            size == 0
+                                                    ? body
+                                                    : BodyPublishers.fromPublisher(body, size)),
+                            Import.ImportFile.class);
+            sent += size;
+        }
+    }
+
+    private static InputStream open(Path file) {
+        try {
+            return Files.newInputStream(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Repeats a call for which the node lacks the files. */
+    private static <T> T persistently(Supplier<T> call, Runnable restore) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                if (attempt > 1) {
+                    restore.run();
+                }
+                return call.get();
+            } catch (ClientException e) {
+                if (attempt == ATTEMPTS || !e.failure().equals(Optional.of(Failure.NOT_FOUND))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void proposeAgain() {
+        send();
+        var _ = proposal(Object.class);
+    }
+
+    /** Opens the rows that the proposal has skipped, as CSV. The caller closes the stream. */
+    public InputStream skipped() {
+        return persistently(
+                () ->
+                        transport.stream(
+                                        transport.request(
+                                                ImportEndpoints.SKIPPED_IMPORT_ROWS,
+                                                new OfImport(id, routes.getLast())))
+                                .body(),
+                this::proposeAgain);
+    }
+
+    /** Loads the rows of the proposal, or previews that. */
+    public WriteResult load(Import.LoadImport load) {
+        if (load.on().isPresent()) {
+            routes.addLast(Optional.of(load.graph()));
+        }
+        var request = new LoadImportRequest(id, routes.getLast(), load);
+        return persistently(
+                () ->
+                        LongRunningCall.await(
+                                        transport,
+                                        transport.request(ImportEndpoints.LOAD_IMPORT, request),
+                                        Import.LoadedImport.class,
+                                        listener::working)
+                                .written(),
+                this::proposeAgain);
     }
 
     @Override
     public void close() {
-        try {
-            var _ = transport.call(ImportEndpoints.END_IMPORT, new OfImport(id, Optional.empty()));
-        } catch (ClientException _) {
-            // the graph can be committed already, and the node deletes idle imports by itself
+        for (Optional<String> graph : routes) {
+            try {
+                var _ = transport.call(ImportEndpoints.END_IMPORT, new OfImport(id, graph));
+            } catch (ClientException _) {
+                // the graph can be committed already, and the node deletes idle imports by itself
+            }
         }
     }
 }

@@ -85,9 +85,11 @@ public final class HedgerowClient {
 
     /**
      * @param id any letters and digits that no other import of the token has
+     * @param files they are sent with the first proposal
      */
-    public GraphImport beginImport(String id) {
-        return new GraphImport(transport, id);
+    public GraphImport beginImport(
+            String id, List<GraphImport.Upload> files, GraphImport.Listener listener) {
+        return new GraphImport(transport, id, files, listener);
     }
 
     /** One graph, by name or id. This call does not check that it exists. */

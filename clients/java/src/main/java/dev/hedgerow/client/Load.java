@@ -290,7 +290,7 @@ public record Load(
         }
     }
 
-    private static final class CountedStream extends FilterInputStream {
+    static final class CountedStream extends FilterInputStream {
         private final LongConsumer sent;
         private long count;
 

@@ -21,6 +21,12 @@ public final class Import {
         SKIP
     }
 
+    /** The character between the whole digits and the decimals. */
+    public enum DecimalMark {
+        POINT,
+        COMMA
+    }
+
     /**
      * An import whose files were deleted.
      *
@@ -40,12 +46,28 @@ public final class Import {
      * @param repeated which of several rows with the same key counts
      * @param missing what happens to a reference without a node: it is created with its key, or the
      *     relationship is left out
+     * @param on the branch of {@code graph} that gets the rows; main by default
+     * @param schema a schema to use. For a new graph, what it lacks is left out. With {@code
+     *     graph}, it takes the place of the graph's schema, and gets what is new in the files
+     * @param sync whether the load deletes the rows that the files lack, in the types that they
+     *     have
+     * @param nulls words that mean null in every column, also in strings
+     * @param decimalMark for numbers such as 1.605 that can be read both ways; by default, other
+     *     values must show it
+     * @param sent the number of files that the caller has sent. If the node has another number, as
+     *     after a failover, the request fails with {@code not_found}
      */
     public record ImportChoices(
             Optional<String> graph,
             Optional<Map<String, FileChoice>> files,
             @Constraint(byDefault = "LAST") Optional<RepeatedKey> repeated,
-            @Constraint(byDefault = "CREATE") Optional<MissingNode> missing) {}
+            @Constraint(byDefault = "CREATE") Optional<MissingNode> missing,
+            Optional<String> on,
+            Optional<String> schema,
+            @Constraint(byDefault = "false") Optional<Boolean> sync,
+            Optional<List<String>> nulls,
+            Optional<DecimalMark> decimalMark,
+            Optional<Integer> sent) {}
 
     /**
      * Decisions about a file.
@@ -60,6 +82,7 @@ public final class Import {
      *     show it
      * @param dayFirst whether 01/02/2026 is in February; by default, other values must show it
      * @param skipBadRows whether rows that cannot be read are left out and counted
+     * @param names the columns of a CSV file without a header
      */
     public record FileChoice(
             Optional<String> type,
@@ -70,7 +93,8 @@ public final class Import {
             Optional<String> separator,
             Optional<Boolean> header,
             Optional<Boolean> dayFirst,
-            Optional<Boolean> skipBadRows) {
+            Optional<Boolean> skipBadRows,
+            Optional<List<String>> names) {
         /** The choice of a separator, and of nothing else. */
         public static FileChoice separatedBy(String separator) {
             return new FileChoice(
@@ -80,6 +104,7 @@ public final class Import {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(separator),
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
@@ -118,16 +143,25 @@ public final class Import {
             Map<String, Long> types,
             List<String> notes) {}
 
-    /** A request to load the last proposal. */
+    /**
+     * A request to load the last proposal.
+     *
+     * @param on a branch that gets the rows directly. Its schema must have what the proposal needs
+     * @param preview with {@code on}: whether the node only reports the changes, and keeps the
+     *     files
+     */
     public record LoadImport(
             String graph,
             @Constraint(byDefault = "false") Optional<Boolean> create,
-            @Constraint(max = 4096) Optional<String> message) {}
+            @Constraint(max = 4096) Optional<String> message,
+            Optional<String> on,
+            @Constraint(byDefault = "false") Optional<Boolean> preview) {}
 
     /**
      * The result of a load, with the id of the review that it opened.
      *
-     * @param review the id of the review; absent for a new graph, and if no row differs
+     * @param review the id of the review; absent for a new graph, with {@code on}, and if no row
+     *     differs
      */
     public record LoadedImport(WriteResult written, Optional<String> review) {}
 }

@@ -13,7 +13,7 @@ public interface ImportEndpoints {
      * hedgerow import} does. The node keeps the files for the token until they are loaded, the
      * import is deleted, or half an hour has passed without a request. After that, and after a
      * restart, requests fail with {@code not_found}, and the caller sends the files again. An
-     * import has at most 200 files with 4 GiB together.
+     * import has at most 1,000 files with 16 GiB together.
      */
     Endpoint<SendImportFileRequest, Import.ImportFile> SEND_IMPORT_FILE =
             Endpoint.put(
@@ -30,12 +30,15 @@ public interface ImportEndpoints {
      * @param id an id that the caller chooses: letters, digits and hyphens
      * @param file its name. For a table, the ending says the format: csv, jsonl, ndjson, json or
      *     parquet, also with .gz or .zst. A .zip archive stands for its files
+     * @param path of a table at the caller, with slashes. Problems name it, and its last part takes
+     *     the place of {@code file} as the name of the table. So several files can have one name
      * @param graph in a fleet, every request of an import into an existing graph names it, so that
      *     the files go to its cell
      */
     record SendImportFileRequest(
             @JsonProperty("import") @Constraint(pattern = "^[A-Za-z0-9-]{1,64}$") String id,
             @Constraint(max = 100) String file,
+            @Constraint(max = 4096) Optional<String> path,
             Optional<String> graph) {}
 
     /**
@@ -65,9 +68,10 @@ public interface ImportEndpoints {
 
     /**
      * Loads the rows of the last proposal. With {@code create} they are the first commit of a new
-     * graph. Otherwise they are a commit on a new branch of the graph, with a review for its merge
-     * into {@code main}. After a failure, and when the import is deleted meanwhile, there is
-     * neither the graph nor the branch. A repeated request gets the first response.
+     * graph. With {@code on} they are a commit on that branch. Otherwise they are a commit on a new
+     * branch of the graph, with a review for its merge into {@code main}. After a failure, and when
+     * the import is deleted meanwhile, there is neither the graph nor the branch. A repeated
+     * request gets the first response.
      */
     Endpoint<LoadImportRequest, Import.LoadedImport> LOAD_IMPORT =
             Endpoint.post(
@@ -89,6 +93,16 @@ public interface ImportEndpoints {
             @JsonProperty("import") @Constraint(pattern = "^[A-Za-z0-9-]{1,64}$") String id,
             Optional<String> graph,
             Import.LoadImport body) {}
+
+    /**
+     * The rows that the last proposal has skipped, as CSV: file, line, problem and text.
+     *
+     * <p>It is empty if there are none.
+     */
+    Endpoint<OfImport, byte[]> SKIPPED_IMPORT_ROWS =
+            Endpoint.get("/v1/imports/{import}/skipped", OfImport.class, byte[].class)
+                    .as(Endpoint.BYTES)
+                    .at(Site.OWNER);
 
     /** Cancels what the import does, waits for its end, and deletes the files. */
     Endpoint<OfImport, Import.ImportEnded> END_IMPORT =

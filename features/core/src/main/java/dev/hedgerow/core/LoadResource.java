@@ -130,7 +130,7 @@ public final class LoadResource {
     }
 
     /** Previews a load. Writes nothing. Fails if the load would be refused. */
-    private WriteResult preview(Principal principal, String graph, Load load) {
+    public WriteResult preview(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
         return RowViews.previewed(
                 open, load.branch(), charged(principal, open, load, _ -> {}, open::previewLoad));

@@ -106,7 +106,10 @@ public sealed interface Reply {
         }
     }
 
-    /** The response of another node, which is passed on while it arrives. Its reader closes it. */
+    /**
+     * The response of another node, or a file, which is passed on while it arrives. Its reader
+     * closes it.
+     */
     record Relay(
             int status, String type, InputStream body, Runnable end, Map<String, String> headers)
             implements Reply, AutoCloseable {

@@ -1,7 +1,6 @@
 package dev.hedgerow.connectors;
 
 import dev.hedgerow.egress.Location;
-import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.ImportOptions;
@@ -25,7 +24,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
@@ -206,25 +204,15 @@ public final class FileSnapshot implements AutoCloseable {
     }
 
     public Iterator<Row> rows() {
+        List<RowSource> sources = proposal.rows().get();
+        opened.addAll(sources);
         return new FlatIterator<>(
-                proposal.rows().iterator(),
-                file -> {
-                    opened.forEach(RowSource::close);
-                    opened.clear();
-                    try {
-                        opened.add(
-                                JsonLines.of(
-                                        Files.newInputStream(file),
-                                        String.valueOf(file.getFileName()),
-                                        OptionalLong.empty()));
-                    } catch (IOException e) {
-                        throw HedgerowException.ofFile(e, "The converted rows cannot be read");
-                    }
-                    return Stream.generate(opened.getFirst()::next)
-                            .takeWhile(Optional::isPresent)
-                            .map(Optional::get)
-                            .iterator();
-                });
+                sources.iterator(),
+                source ->
+                        Stream.generate(source::next)
+                                .takeWhile(Optional::isPresent)
+                                .map(Optional::get)
+                                .iterator());
     }
 
     @Override

@@ -69,4 +69,29 @@ public final class RealList extends AbstractList<Object> implements RandomAccess
         bytes.asDoubleBuffer().put(values.length).put(values);
         digest.update(bytes);
     }
+
+    /** Whether the numbers had 32 bits in the file. */
+    public boolean isSingle() {
+        return isSingle;
+    }
+
+    /** Whether no element is NaN or an infinity. */
+    public boolean isFinite() {
+        for (double value : values) {
+            if (!Double.isFinite(value)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether {@link #toFloats} rounds no element. */
+    public boolean fitsFloats() {
+        for (double value : values) {
+            if ((float) value != value) {
+                return false;
+            }
+        }
+        return true;
+    }
 }

@@ -2,7 +2,6 @@ package dev.hedgerow.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.harness.Scale;
@@ -65,7 +64,7 @@ class ImportedFilesTest {
     private static Map<String, Long> loaded(Path place, Proposal proposal, String context) {
         String schema = Schemas.print(proposal.schema());
         var limits = new LoadRequest.Limits(place, 15 << 20, 2_000);
-        List<RowSource> rows = proposal.rows().stream().map(JsonLines::open).toList();
+        List<RowSource> rows = proposal.rows().get();
         try (var test = new TestGraph(StoreKind.MEMORY, place.resolve("store"), schema, limits)) {
             WriteOutcome outcome = test.graph.load(LoadRequest.of("main", rows, "ann"));
             assertThat(outcome).as(context).isInstanceOf(Committed.class);

@@ -1,6 +1,11 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RealList;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.Utf8Literals;
+import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.NonFinite;
 import dev.hedgerow.imports.column.NumberDoubt;
@@ -9,25 +14,183 @@ import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the cells of a column to values of a property's type. */
+/**
+ * Converts the cells of a column to values of a property's type. The usual cells need no object:
+ * they stay as they are, or are parsed from their bytes. {@link #of} defines the result for all.
+ */
 final class CellValue {
     /** The number of digits between separators of thousands. */
     private static final int GROUP = 3;
 
-    private CellValue() {}
+    private final Property property;
+    private final ValueType type;
+    private final ColumnProfile column;
+    private final boolean isKey;
+
+    /** In which the cells are read. */
+    private final ValueFormat format;
+
+    private final boolean hasUnclearSeparator;
+
+    /** Whether the property has amounts of another currency. The load refuses such a cell. */
+    private final boolean hasOtherCurrency;
+
+    private final boolean readsIntegers;
+    private final boolean readsReals;
+
+    /** Whether all cells are known to be numbers that a double holds. */
+    private final boolean hasOnlyReals;
+
+    /** Whether the load parses the texts. */
+    private final boolean isOpaque;
+
+    /**
+     * @param isKey whether the values identify something. Then a cell that does not fit becomes
+     *     null.
+     */
+    CellValue(Property property, ColumnProfile column, boolean isKey) {
+        this.property = property;
+        this.type = property.type();
+        this.column = column;
+        this.isKey = isKey;
+        ValueFormat apparent = column.apparentFormat().orElse(ValueFormat.TEXT);
+        format =
+                apparent == ValueFormat.REAL && type instanceof ValueType.Decimal
+                        ? ValueFormat.EXACT
+                        : apparent == ValueFormat.TEXT
+                                        || (type.isNumber() && column.shapes().areLists())
+                                ? format(type)
+                                : apparent;
+        hasUnclearSeparator =
+                type.isNumber() && column.doubt().equals(Optional.of(NumberDoubt.SEPARATOR));
+        Optional<String> known = ColumnNames.currencyOf(property.description());
+        hasOtherCurrency =
+                known.isPresent()
+                        && column.currency()
+                                .filter(found -> !found.equals(known.get()))
+                                .isPresent();
+        readsIntegers = type.isNumber() && format == ValueFormat.INTEGER;
+        readsReals = !isKey && (type == ValueType.Scalar.F32 || type == ValueType.Scalar.F64);
+        hasOnlyReals = apparent == ValueFormat.REAL || apparent == ValueFormat.DECIMAL;
+        isOpaque = !isKey && format == ValueFormat.JSON && !column.isDeclaredJson();
+    }
+
+    Property property() {
+        return property;
+    }
+
+    ColumnProfile column() {
+        return column;
+    }
+
+    /** The cells of the column in a batch. */
+    ValueVector cells(RowBatch batch) {
+        return TableProfile.cells(batch, column.name());
+    }
+
+    /** The values of cells. If none changes, it is the same vector. */
+    ValueVector values(ValueVector cells) {
+        int unchanged = 0;
+        while (unchanged < cells.size() && isValue(cells, unchanged)) {
+            unchanged++;
+        }
+        if (unchanged == cells.size()) {
+            return cells;
+        }
+        var values = new ValueVector(cells.name());
+        for (int row = 0; row < cells.size(); row++) {
+            if (row < unchanged || isValue(cells, row)) {
+                values.add(cells, row);
+            } else if (cells.kind(row) != ValueVector.Kind.TEXT || !addParsed(cells, row, values)) {
+                add(value(cells.raw(row)), values);
+            }
+        }
+        return values;
+    }
+
+    /** The value of one cell, without the shortcuts of {@link #values}. */
+    @Nullable Object value(@Nullable Object cell) {
+        return isKey ? key(cell) : of(cell);
+    }
+
+    private boolean isValue(ValueVector cells, int row) {
+        return switch (cells.kind(row)) {
+            case NULL -> true;
+            case TEXT -> isTextValue(cells, row);
+            case INTEGER -> readsIntegers;
+            case REAL -> readsReals && Double.isFinite(cells.real(row));
+            case DATE -> type == ValueType.Scalar.DATE && format == ValueFormat.DATE;
+            case INSTANT -> type == ValueType.Scalar.DATE_TIME && format == ValueFormat.DATE_TIME;
+            case OBJECT ->
+                    type instanceof ValueType.VectorOf
+                            && cells.raw(row) instanceof RealList reals
+                            && reals.isFinite();
+        };
+    }
+
+    private boolean isTextValue(ValueVector cells, int row) {
+        if (isString()) {
+            return !isKey || Cells.isStripped(cells, row);
+        }
+        if (type == ValueType.Scalar.UUID) {
+            return Cells.isUuid(cells, row);
+        }
+        if (type == ValueType.Scalar.DATE) {
+            return Cells.isDate(cells, row);
+        }
+        return isOpaque && !Cells.isNullWord(cells, row);
+    }
+
+    private boolean isString() {
+        return type == ValueType.Scalar.STRING || type instanceof ValueType.Enumeration;
+    }
+
+    /** Appends the value of a text if it has a usual spelling. */
+    private boolean addParsed(ValueVector cells, int row, ValueVector values) {
+        if (readsIntegers) {
+            long number = Cells.integer(cells, row);
+            if (number != Utf8Literals.NONE) {
+                values.addInteger(number);
+            }
+        } else if (readsReals && hasOnlyReals) {
+            double number = Utf8Literals.real(cells.text(), cells.textFrom(row), cells.textTo(row));
+            // zero is left to the general case, which drops its sign
+            if (Double.isFinite(number) && number != 0) {
+                values.addReal(number);
+            }
+        } else if (type == ValueType.Scalar.DATE_TIME && format == ValueFormat.DATE_TIME) {
+            long micros = Cells.instant(cells, row);
+            if (micros != Utf8Literals.NONE) {
+                values.addInstant(micros);
+            }
+        }
+        return values.size() > row;
+    }
+
+    /** Appends a value as the reader of JSON would. */
+    private static void add(@Nullable Object value, ValueVector values) {
+        switch (value) {
+            case Double number -> values.addReal(number);
+            case BigDecimal number when number.scale() == 0 -> {
+                BigInteger whole = number.toBigInteger();
+                values.add(whole.bitLength() < Long.SIZE ? (Object) whole.longValue() : whole);
+            }
+            case null, default -> values.add(value);
+        }
+    }
 
     /**
      * The value in the form that a load accepts; null if the cell has none. A cell that does not
      * fit the type stays as it is, so that the load reports its place.
      */
-    static @Nullable Object of(Property property, ColumnProfile column, @Nullable Object cell) {
-        ValueType type = property.type();
-        if (type == ValueType.Scalar.STRING || type instanceof ValueType.Enumeration) {
+    private @Nullable Object of(@Nullable Object cell) {
+        if (isString()) {
             return ColumnProfile.value(ValueFormat.TEXT, cell);
         }
         List<?> elements = type instanceof ValueType.ListOf ? ShapeProfile.elements(cell) : null;
@@ -39,10 +202,13 @@ final class CellValue {
                 && cell instanceof String text) {
             return JsonTree.parse(text).orElse(new JsonTree(text)).root();
         }
-        if (hasOtherCurrency(property, column) || staysString(type, column, cell)) {
+        if (hasOtherCurrency || staysString(cell)) {
             return cell;
         }
-        Object value = value(type, column, cell);
+        Object value =
+                hasUnclearSeparator
+                        ? ColumnProfile.ambiguous(cell, hasThousands(type))
+                        : ColumnProfile.value(format, cell);
         if (type == ValueType.Scalar.I64
                 && value instanceof BigDecimal number
                 && number.scale() == 0
@@ -56,27 +222,10 @@ final class CellValue {
     }
 
     /** A string of a typed file is never null, and never a number inside a {@code Json}. */
-    private static boolean staysString(
-            ValueType type, ColumnProfile column, @Nullable Object cell) {
+    private boolean staysString(@Nullable Object cell) {
         return column.hasStrings()
                 && cell instanceof String
                 && (type == ValueType.Scalar.JSON || ColumnProfile.isNullWord(cell));
-    }
-
-    private static @Nullable Object value(
-            ValueType type, ColumnProfile column, @Nullable Object cell) {
-        if (type.isNumber() && column.doubt().equals(Optional.of(NumberDoubt.SEPARATOR))) {
-            return ColumnProfile.ambiguous(cell, hasThousands(type));
-        }
-        ValueFormat format = column.apparentFormat().orElse(ValueFormat.TEXT);
-        if (format == ValueFormat.REAL && type instanceof ValueType.Decimal) {
-            return ColumnProfile.value(ValueFormat.EXACT, cell);
-        }
-        return ColumnProfile.value(
-                format == ValueFormat.TEXT || (type.isNumber() && column.shapes().areLists())
-                        ? format(type)
-                        : format,
-                cell);
     }
 
     /**
@@ -88,16 +237,9 @@ final class CellValue {
                 : type != ValueType.Scalar.F32 && type != ValueType.Scalar.F64;
     }
 
-    /** Whether the property has amounts of another currency. The load refuses such a cell. */
-    private static boolean hasOtherCurrency(Property property, ColumnProfile column) {
-        Optional<String> known = ColumnNames.currencyOf(property.description());
-        Optional<String> found = column.currency();
-        return known.isPresent() && found.isPresent() && !known.equals(found);
-    }
-
     /** The value of a key, without spaces around it. */
-    static @Nullable Object key(Property property, ColumnProfile column, @Nullable Object cell) {
-        Object value = of(property, column, cell);
+    private @Nullable Object key(@Nullable Object cell) {
+        Object value = of(cell);
         if (property.type() == ValueType.Scalar.I64) {
             return value instanceof Long ? value : null;
         }
@@ -109,8 +251,8 @@ final class CellValue {
     }
 
     /** Whether the cell has a value that the key's type cannot hold. */
-    static boolean isInvalidKey(Property property, ColumnProfile column, @Nullable Object cell) {
-        return cell != null && !cell.toString().isBlank() && key(property, column, cell) == null;
+    boolean isInvalidKey(@Nullable Object cell) {
+        return cell != null && !cell.toString().isBlank() && key(cell) == null;
     }
 
     /** The usual format of a type, for a column in which not all values have one. */
@@ -138,5 +280,17 @@ final class CellValue {
                         ? ShapeProfile.elements(cell)
                         : null;
         return elements != null ? elements : cell == null ? List.of() : List.of(cell);
+    }
+
+    /** Whether {@link #references} is the cell itself, which is not null. */
+    static boolean isOneReference(ColumnProfile column, ValueVector cells, int row) {
+        return switch (cells.kind(row)) {
+            case NULL, OBJECT -> false;
+            case TEXT ->
+                    !column.shapes().areLists()
+                            && (cells.textTo(row) - cells.textFrom(row) != 2
+                                    || cells.text()[cells.textFrom(row)] != '{');
+            default -> true;
+        };
     }
 }

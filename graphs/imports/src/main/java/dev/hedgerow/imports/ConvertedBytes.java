@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.batch.BatchWriter;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.FilterOutputStream;
@@ -34,7 +35,7 @@ public final class ConvertedBytes {
         return new ConvertedBytes(Math.clamp(EXPANSION_MAX * bytes, BYTES_FREE, BYTES_MAX));
     }
 
-    /** Runs a conversion within this limit. The command line converts its own files without one. */
+    /** Runs a conversion within this limit. */
     public <T> T bind(Supplier<T> conversion) {
         return ScopedValue.where(CURRENT, this).call(conversion::get);
     }
@@ -43,6 +44,29 @@ public final class ConvertedBytes {
     public static OutputStream create(Path file) throws IOException {
         OutputStream stream = Files.newOutputStream(file);
         return CURRENT.isBound() ? CURRENT.get().counted(stream) : stream;
+    }
+
+    /** Creates a file of batches whose bytes count, and its directory. */
+    static BatchWriter batches(Path file, String name) {
+        try {
+            Files.createDirectories(file.resolveSibling(""));
+            return new BatchWriter(create(file), name);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot write the temporary rows of " + name);
+        }
+    }
+
+    /**
+     * Counts and {@linkplain #check checks} another temporary file; with a negative size, its
+     * deletion.
+     */
+    static void count(long bytes) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().written += bytes;
+        }
+        if (bytes > 0) {
+            check();
+        }
     }
 
     private OutputStream counted(OutputStream stream) {

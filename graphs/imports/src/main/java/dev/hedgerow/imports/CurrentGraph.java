@@ -4,6 +4,7 @@ import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongSet;
@@ -53,15 +54,21 @@ final class CurrentGraph {
         }
     }
 
-    /** Adds the nodes to the index. */
-    void addNodes(KeyIndex index) {
-        read(row -> {
-            if (row instanceof Row.NodeRow node) {
-                schema.node(node.type())
-                        .filter(type -> !type.hasGeneratedId())
-                        .ifPresent(type -> index.addNode(type, key(type.key(), node.values())));
-            }
-        });
+    /** Adds the nodes of some types, whose key is one property, to the hashes of their keys. */
+    void addNodes(Map<NodeType, LongSet> keys) {
+        var byName = new HashMap<String, NodeType>();
+        keys.keySet().stream()
+                .filter(type -> !type.hasGeneratedId())
+                .forEach(type -> byName.put(type.name(), type));
+        if (!byName.isEmpty()) {
+            read(row -> {
+                if (row instanceof Row.NodeRow node && byName.containsKey(node.type())) {
+                    NodeType type = byName.get(node.type());
+                    Objects.requireNonNull(keys.get(type))
+                            .add(Cells.hash(key(type.key(), node.values()).getFirst()));
+                }
+            });
+        }
     }
 
     /** The tables of all types whose key is one property. */
@@ -109,6 +116,9 @@ final class CurrentGraph {
 
     /** Writes the deletion of each edge whose owner has other ends now. */
     void deleteChanged(Consumer<Row> output) {
+        if (ends.isEmpty()) {
+            return;
+        }
         ends.keySet().removeAll(withSharedKeys());
         read(row -> {
             if (row instanceof Row.EdgeRow edge && ends.containsKey(edge.type())) {

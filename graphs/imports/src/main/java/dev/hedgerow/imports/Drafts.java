@@ -21,10 +21,11 @@ final class Drafts {
 
     private Drafts() {}
 
-    /** Reads the files and profiles their columns. */
-    static List<TableProfile> tables(List<InputFile> files) {
-        Map<Set<String>, Map<String, List<InputFile>>> groups = new LinkedHashMap<>();
-        for (InputFile file : files) {
+    /** Profiles the columns of the files. */
+    static List<TableProfile> tables(List<Spool> spools) {
+        Map<Set<String>, Map<String, List<Spool>>> groups = new LinkedHashMap<>();
+        for (Spool spool : spools) {
+            InputFile file = spool.file();
             boolean isDeclared = file.choice().isDeclared();
             groups.computeIfAbsent(
                             isDeclared ? Set.of(file.choice().qualifiedName()) : file.columns(),
@@ -34,20 +35,17 @@ final class Drafts {
                                     ? WordNames.type(file.choice().qualifiedName())
                                     : file.typeName(),
                             _ -> new ArrayList<>())
-                    .add(file);
+                    .add(spool);
         }
         List<TableProfile> tables = new ArrayList<>();
         Set<String> taken = new HashSet<>();
-        long rows = 0;
-        for (Map<String, List<InputFile>> byType : groups.values()) {
+        for (Map<String, List<Spool>> byType : groups.values()) {
             for (var group : byType.entrySet()) {
                 String type = group.getKey();
                 for (int i = 2; !taken.add(type.toLowerCase(Locale.ROOT)); i++) {
                     type = group.getKey() + i;
                 }
-                TableProfile table = TableProfile.read(type, group.getValue(), rows);
-                rows += table.rows();
-                tables.add(table);
+                tables.add(TableProfile.of(type, group.getValue()));
             }
         }
         return tables;

@@ -1,6 +1,9 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.TableDraft.Reference;
+import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.ValueFormat;
@@ -11,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The two columns that make a table a list of edges, whether or not another file has the nodes.
@@ -129,20 +132,24 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
 
     private boolean shareAValue(TableProfile table) {
         var sources = new LongSet();
-        var isShared = new AtomicBoolean();
-        table.read(row -> hash(row.values().get(from.name())).ifPresent(sources::add));
-        table.read(row ->
-                hash(row.values().get(to.name()))
-                        .filter(sources::contains)
-                        .ifPresent(_ -> isShared.set(true)));
+        table.read(
+                ReferenceSearch.STEP,
+                List.of(from.name()),
+                batch -> hashes(batch, from).forEach(sources::add));
+        boolean areDisjoint =
+                table.readWhile(
+                        ReferenceSearch.STEP,
+                        List.of(to.name()),
+                        batch -> hashes(batch, to).noneMatch(sources::contains));
         sources.discard();
-        return isShared.get();
+        return !areDisjoint;
     }
 
-    private static Optional<Long> hash(@Nullable Object cell) {
-        return Optional.ofNullable(cell)
-                .filter(each -> !ColumnProfile.isNullWord(each))
-                .map(ColumnProfile::hash);
+    private static LongStream hashes(RowBatch batch, ColumnProfile column) {
+        ValueVector cells = TableProfile.cells(batch, column.name());
+        return IntStream.range(0, cells.size())
+                .filter(row -> !cells.isNull(row) && !Cells.isNullWord(cells, row))
+                .mapToLong(row -> Cells.looseHash(cells, row));
     }
 
     boolean has(String column) {
@@ -217,15 +224,10 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
         for (TableDraft draft : lone) {
             EdgeEnds ends = draft.ends.orElseThrow();
             boolean isTyped = ends.from.hasStrings() || ends.to.hasStrings();
-            draft.profile.read(row -> {
-                for (ColumnProfile end : List.of(ends.from, ends.to)) {
-                    if (isTyped) {
-                        key.addTyped(row.values().get(end.name()));
-                    } else {
-                        key.add(row.values().get(end.name()));
-                    }
-                }
-            });
+            draft.profile.read(
+                    ReferenceSearch.STEP,
+                    List.of(ends.from.name(), ends.to.name()),
+                    batch -> batch.values().values().forEach(cells -> key.add(cells, isTyped)));
         }
         var names = new HashSet<>(taken);
         drafts.forEach(each -> names.add(each.type));

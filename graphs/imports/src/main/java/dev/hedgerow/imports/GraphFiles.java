@@ -1,14 +1,15 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.files.GraphMl;
-import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.InputFile.TableColumn;
+import dev.hedgerow.imports.batch.BatchWriter;
 import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.LongMap;
 import dev.hedgerow.imports.format.BadRows;
+import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.imports.format.GraphColumn;
 import dev.hedgerow.imports.format.GraphColumn.Role;
 import dev.hedgerow.kernel.Failure;
@@ -36,10 +37,10 @@ final class GraphFiles {
     static final String TO = ":to";
 
     private static final int TABLES_MAX = 500;
-    private static final int BUFFER_BYTES = 96 << 10;
+
     private static final int NAME_MAX = 64;
 
-    private final RowFiles output;
+    private final Path folder;
     private final RowProblems problems;
     private final Map<String, GraphColumn> headers = new HashMap<>();
     private final Set<String> properties = new HashSet<>();
@@ -49,9 +50,10 @@ final class GraphFiles {
     /** By type and ends, for the current file. */
     private final Map<List<String>, Table> tables = new LinkedHashMap<>();
 
-    private final List<InputFile> result = new ArrayList<>();
+    private final List<Spool> result = new ArrayList<>();
 
-    private record Table(String name, List<String> key, Map<String, String> types) {}
+    private record Table(
+            Path path, BatchWriter writer, List<String> key, Map<String, String> types) {}
 
     private record Cell(GraphColumn column, String text) {
         long id() {
@@ -60,11 +62,12 @@ final class GraphFiles {
     }
 
     GraphFiles(Path folder, RowProblems problems) {
-        this.output = new RowFiles(folder);
+        this.folder = folder;
         this.problems = problems;
     }
 
-    List<InputFile> split(List<InputFile> files, BiConsumer<InputFile, BadRows> report) {
+    List<Spool> split(
+            List<InputFile> files, Spool.Totals totals, BiConsumer<InputFile, BadRows> report) {
         for (InputFile file : files) {
             if (!file.choice().equals(TableChoice.NONE)
                     || !file.targets().isEmpty()
@@ -74,19 +77,29 @@ final class GraphFiles {
                         "%s declares its types, keys and references: leave out its mappings, and edit the schema instead"
                                 .formatted(file.name()));
             }
-            file.read(row -> index(file, row));
+            file.scanRows((row, _) -> {
+                if (row instanceof Row.NodeRow values) {
+                    index(file, values);
+                }
+            });
         }
         for (InputFile file : files) {
             var bad = new BadRows(file.path());
-            try (output) {
-                file.scan((row, isBroken) ->
-                        bad.add(
-                                row instanceof Row.NodeRow values ? written(file, values) : row,
-                                isBroken));
+            try {
+                file.scanRows((row, isBroken) -> {
+                    totals.add(1, 0);
+                    bad.add(
+                            row instanceof Row.NodeRow values ? written(file, values) : row,
+                            isBroken);
+                });
+            } finally {
+                tables.values().forEach(table -> table.writer().close());
             }
+            totals.add(0, FileFormat.size(file.path()).orElse(0));
             report.accept(file, bad);
-            tables.forEach((type, table) -> result.add(input(file, type, table)));
-            ImportResources.account().release((long) BUFFER_BYTES * tables.size());
+            tables.forEach((type, table) ->
+                    result.add(new Spool(input(file, type, table), table.path(), totals)));
+            ImportResources.account().release((long) BatchWriter.BYTES * tables.size());
             tables.clear();
         }
         return result;
@@ -112,7 +125,7 @@ final class GraphFiles {
                         ends,
                         true);
         return new InputFile(
-                output.files().get(result.size()),
+                table.path(),
                 Map.of(),
                 Set.of(),
                 Set.of(),
@@ -254,13 +267,17 @@ final class GraphFiles {
         List<String> type = isEdge(row) ? edgeType(file, row, values) : nodeType(file, row, values);
         Table table = tables.get(type);
         if (table == null) {
-            table = new Table(name(file, type), key, new HashMap<>());
+            String name = name(file, type);
+            Path path =
+                    folder.resolve(Integer.toString(result.size() + tables.size())).resolve(name);
+            table = new Table(path, ConvertedBytes.batches(path, name), key, new HashMap<>());
             tables.put(type, table);
         }
         for (var each : types.entrySet()) {
             table.types().merge(each.getKey(), each.getValue(), GraphFiles::common);
         }
-        output.write(table.name(), JsonObjects.node(row.place(), values));
+        ConvertedBytes.check();
+        table.writer().write(row.place().line(), values);
     }
 
     /** NetworkX declares an attribute once for each type of its values. */
@@ -300,11 +317,11 @@ final class GraphFiles {
     /** Names a new table. It is also the name of a file. */
     private String name(InputFile file, List<String> type) {
         checkCount(result.size() + tables.size());
-        ImportResources.account().reserve(BUFFER_BYTES);
+        ImportResources.account().reserve(BatchWriter.BYTES);
         String name =
                 "%s (%.100s)"
                         .formatted(file.name(), String.join(" ", type).replaceAll("[^\\w ]", "_"));
-        return tables.values().stream().anyMatch(table -> table.name().equals(name))
+        return tables.values().stream().anyMatch(table -> table.path().endsWith(name))
                 ? name + tables.size()
                 : name;
     }

@@ -1,11 +1,14 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.files.CsvLayout;
-import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Parquet;
+import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.imports.batch.BatchReader;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.WordNames;
@@ -26,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -53,8 +55,6 @@ public record InputFile(
         TableChoice choice,
         Dialect dialect,
         Progress progress) {
-    /** The most rows of all files together. */
-    public static final long ROWS_MAX = 5_000_000;
 
     /**
      * The values of a file have at most this many characters, or {@link #EXPANSION_MAX} for each
@@ -64,13 +64,14 @@ public record InputFile(
 
     private static final int EXPANSION_MAX = 100;
 
-    /** The bytes for each character of a row, in the buffers that read and write it. */
-    private static final int ROW_COPIES = 6;
-
-    private static final int CHARACTERS_PER_REPORT = 8 << 20;
-    private static final int SAMPLE_CHARACTERS_MAX = 1 << 20;
+    /** The bytes for each character of a row or batch, in the buffers that read and write it. */
+    static final int ROW_COPIES = 6;
 
     private static final int ROWS_PER_REPORT = 1000;
+    private static final int CHARACTERS_PER_REPORT = 8 << 20;
+
+    private static final int SAMPLE_CHARACTERS_MAX = 1 << 20;
+
     private static final String TYPE = "Row";
 
     /**
@@ -254,7 +255,7 @@ public record InputFile(
         }
     }
 
-    /** Receives the progress of a reading. A file is read several times. An exception ends it. */
+    /** Receives the progress of an import. An exception ends it. */
     public interface Progress {
         /** Ignores the progress. */
         Progress NONE = (_, _, _) -> {};
@@ -263,6 +264,16 @@ public record InputFile(
          * @param total the size of the file, 0 if it is not known
          */
         void read(String file, long bytes, long total);
+
+        /**
+         * Receives the progress of a pass over all tables.
+         *
+         * @param step what the pass reads, such as {@code references}
+         * @param total the size of all files, 0 if it is not known
+         */
+        default void at(String step, long rows, long bytes, long total) {
+            read(step, bytes, total);
+        }
     }
 
     public InputFile {
@@ -351,28 +362,41 @@ public record InputFile(
         return first(1).stream().findFirst().map(Map::keySet).orElse(Set.of());
     }
 
-    /** Passes the valid rows to the consumer. {@link Inputs} reports the others. */
-    void read(Consumer<Row.NodeRow> consumer) {
-        scan((row, _) -> {
-            if (row instanceof Row.NodeRow values) {
-                consumer.accept(values);
-            }
-        });
+    /** Passes every row, and whether it has {@linkplain RowSource#isBroken ended the reading}. */
+    void scanRows(BiConsumer<Row, Boolean> consumer) {
+        var _ =
+                scan(
+                        (part, isBroken) -> {
+                            if (part instanceof RowBatch batch) {
+                                for (int row = 0; row < batch.size(); row++) {
+                                    consumer.accept(batch.row(row), false);
+                                }
+                            } else {
+                                consumer.accept((Row) part, isBroken);
+                            }
+                        },
+                        (_, bytes) ->
+                                progress.read(name(), bytes, FileFormat.size(path).orElse(0)));
     }
 
-    /** Passes every row, and whether it has {@linkplain RowSource#isBroken ended the reading}. */
-    void scan(BiConsumer<Row, Boolean> consumer) {
+    /**
+     * Like {@link #scanRows}, with batches if the format has them.
+     *
+     * @param reports gets the rows and bytes so far
+     * @return the bytes that were read
+     */
+    long scan(BiConsumer<RowSource.Part, Boolean> consumer, Position reports) {
         boolean replacesNulls = !nulls.isEmpty() && isTyped();
         try (RowSource source = open()) {
             long rows = 0;
             long characters = 0;
-            long reported = 0;
+            long nextRows = ROWS_PER_REPORT;
+            long nextCharacters = CHARACTERS_PER_REPORT;
             long longest = 0;
             ResourceAccount account = ImportResources.account();
             long max = Math.max(CHARACTERS_FREE, EXPANSION_MAX * size());
-            for (var row = source.next(); row.isPresent(); row = source.next()) {
-                long length =
-                        row.get() instanceof Row.NodeRow values ? characters(values.values()) : 0;
+            for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
+                long length = length(part.get());
                 if (length > longest) {
                     account.reserve(ROW_COPIES * (length - longest));
                     longest = length;
@@ -385,22 +409,64 @@ public record InputFile(
                             "%s expands to more than %,d MiB: write a schema, and use 'hedgerow load'"
                                     .formatted(name(), max >> 20));
                 }
-                if (++rows % ROWS_PER_REPORT == 0
-                        || characters - reported > CHARACTERS_PER_REPORT) {
-                    reported = characters;
-                    progress.read(name(), source.bytesRead(), source.bytesTotal().orElse(0));
+                rows += part.get() instanceof RowBatch batch ? batch.size() : 1;
+                if (rows >= nextRows || characters > nextCharacters) {
+                    nextRows = rows + ROWS_PER_REPORT;
+                    nextCharacters = characters + CHARACTERS_PER_REPORT;
+                    reports.at(rows, source.bytesRead());
                 }
                 consumer.accept(
-                        replacesNulls && row.get() instanceof Row.NodeRow values
-                                ? withNulls(values)
-                                : row.get(),
-                        source.isBroken());
+                        replacesNulls ? withNulls(part.get()) : part.get(), source.isBroken());
             }
             account.release(ROW_COPIES * longest);
+            return source.bytesRead();
         }
     }
 
+    /** Gets the progress within one file. */
+    interface Position {
+        void at(long rows, long bytes);
+    }
+
+    /** About the length of the values as text. A slot of a vector counts as one character. */
+    private static long length(RowSource.Part part) {
+        return switch (part) {
+            case RowBatch batch ->
+                    batch.bytes() - (long) Long.BYTES * batch.size() * batch.values().size();
+            case Row.NodeRow row -> characters(row.values());
+            default -> 0;
+        };
+    }
+
     /** The reader of CSV replaces the null words itself, because it knows what is quoted. */
+    private RowSource.Part withNulls(RowSource.Part part) {
+        if (part instanceof RowBatch batch) {
+            var values = new LinkedHashMap<>(batch.values());
+            values.replaceAll((_, cells) -> withNulls(cells));
+            return new RowBatch(
+                    batch.file(),
+                    batch.lines(),
+                    batch.type(),
+                    values,
+                    batch.id(),
+                    batch.from(),
+                    batch.to());
+        }
+        return part instanceof Row.NodeRow row ? withNulls(row) : part;
+    }
+
+    private ValueVector withNulls(ValueVector cells) {
+        var replaced = new ValueVector(cells.name());
+        for (int row = 0; row < cells.size(); row++) {
+            if (cells.raw(row) instanceof String text && nulls.contains(text)) {
+                replaced.addNull();
+            } else {
+                replaced.add(cells, row);
+            }
+        }
+        return replaced;
+    }
+
     private Row.NodeRow withNulls(Row.NodeRow row) {
 
         var values = new LinkedHashMap<String, @Nullable Object>(row.values());
@@ -421,6 +487,7 @@ public record InputFile(
             case null -> 1;
             case String text -> 1 + text.length();
             case Map<?, ?> map -> characters(map.values());
+            case RealList reals -> 1 + (long) Long.BYTES * reals.size();
             case Collection<?> values -> {
                 long sum = 1;
                 for (Object each : values) {
@@ -457,6 +524,8 @@ public record InputFile(
     }
 
     private RowSource open() {
-        return choice.isDeclared() ? JsonLines.open(path) : format().open(path, nulls, dialect);
+        return choice.isDeclared()
+                ? new BatchReader(path, name(), Optional.empty())
+                : format().open(path, nulls, dialect);
     }
 }

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The first pass over the files: it finds their headers, checks every row, and splits the files of
- * graph databases into tables.
+ * The first pass over the files: it finds their headers, checks and spools every row, and splits
+ * the files of graph databases into tables.
  */
 final class Inputs {
-    private final List<InputFile> tables = new ArrayList<>();
+    private final List<Spool> tables = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private final Set<String> invalid = new LinkedHashSet<>();
     private final Path rejected;
@@ -32,6 +32,11 @@ final class Inputs {
         this.problems = problems;
     }
 
+    /** The directory of the spools, which only the inference and the conversion need. */
+    static Path spools(Path folder) {
+        return folder.resolve("spools");
+    }
+
     /** The file in which skipped rows are collected. */
     static Path rejected(Path folder) {
         return folder.resolve("rejected.csv");
@@ -40,9 +45,10 @@ final class Inputs {
     /**
      * @throws HedgerowException ROWS_INVALID with the problems of all files
      */
-    static List<InputFile> tables(List<InputFile> files, Path folder, RowProblems problems) {
+    static List<Spool> tables(List<InputFile> files, Path folder, RowProblems problems) {
         var inputs = new Inputs(rejected(folder), problems);
         var graphs = new ArrayList<InputFile>();
+        var totals = new Spool.Totals(files);
         for (InputFile given : files) {
             InputFile file = inputs.withHeader(given);
             if (file.format() == FileFormat.JSON_LINES) {
@@ -53,15 +59,15 @@ final class Inputs {
                 graphs.add(file);
             } else {
                 var bad = new BadRows(file.path());
-                file.scan(bad::add);
+                Path spool = spools(folder).resolve(Integer.toString(inputs.tables.size()));
+                inputs.tables.add(Spool.of(file, spool, bad, totals));
                 inputs.report(file, bad);
-                inputs.tables.add(file);
             }
         }
         if (!graphs.isEmpty()) {
             inputs.tables.addAll(
                     new GraphFiles(folder.resolve("split"), problems)
-                            .split(graphs, inputs::report));
+                            .split(graphs, totals, inputs::report));
         }
         if (!inputs.invalid.isEmpty()) {
             throw HedgerowException.refused(

@@ -1,14 +1,13 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
-import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -141,40 +140,30 @@ final class KeySearch {
     }
 
     private Optional<List<String>> firstUnique(List<List<String>> keys) {
-        List<Trial> trials = keys.stream().map(Trial::new).toList();
-        if (!trials.isEmpty()) {
-            draft.profile.read(row -> {
-                for (Trial trial : trials) {
-                    if (trial.unique) {
-                        trial.add(
-                                trial.key.stream()
-                                        .map(name ->
-                                                Objects.toString(row.values().get(name), "")
-                                                        .strip())
-                                        .toList());
-                    }
-                }
-            });
-        }
-        trials.forEach(trial -> trial.seen.discard());
-        return trials.stream().filter(trial -> trial.unique).map(trial -> trial.key).findFirst();
+        return keys.stream().filter(this::isUnique).findFirst();
     }
 
-    private static final class Trial {
-        private final List<String> key;
-        private LongSet seen = new LongSet();
-        private boolean unique = true;
-
-        Trial(List<String> key) {
-            this.key = key;
-        }
-
-        void add(List<String> values) {
-            if (!seen.add(Hash.of(values))) {
-                unique = false;
-                seen.discard();
-                seen = new LongSet();
-            }
-        }
+    /** Reads the columns up to their first repetition, which is usually near. */
+    private boolean isUnique(List<String> key) {
+        var seen = new LongSet();
+        boolean isUnique =
+                draft.profile.readWhile(
+                        "candidate keys",
+                        key,
+                        batch -> {
+                            for (long hash :
+                                    Cells.looseHashes(
+                                            key.stream()
+                                                    .map(name -> TableProfile.cells(batch, name))
+                                                    .toList(),
+                                            batch.size())) {
+                                if (!seen.add(hash)) {
+                                    return false;
+                                }
+                            }
+                            return true;
+                        });
+        seen.discard();
+        return isUnique;
     }
 }

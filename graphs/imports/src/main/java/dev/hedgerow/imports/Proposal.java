@@ -1,7 +1,10 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.RowConversion.ConvertedRows;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.MappedTables;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -15,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A schema for files of rows, and the rows as nodes and edges of it. */
@@ -41,13 +46,19 @@ public final class Proposal {
     /**
      * Proposes a schema for the files and converts their rows.
      *
-     * @param folder for the converted rows
+     * @param folder an existing directory, for the converted rows and for temporary files
      */
     public static Proposal of(List<InputFile> files, ImportOptions options, Path folder) {
-        var problems = new RowProblems();
-        List<TableProfile> tables = Drafts.tables(Inputs.tables(files, folder, problems));
-        String text = SchemaText.of(Drafts.of(tables, List.of(), Set.of(), problems), Set.of());
-        return mapped(tables, Schemas.parse("proposal", text), options, folder, problems);
+        return of(
+                files,
+                options,
+                folder,
+                (tables, problems) ->
+                        Schemas.parse(
+                                "proposal",
+                                SchemaText.of(
+                                        Drafts.of(tables, List.of(), Set.of(), problems),
+                                        Set.of())));
     }
 
     /**
@@ -56,15 +67,37 @@ public final class Proposal {
      */
     public static Proposal of(
             List<InputFile> files, Schema schema, ImportOptions options, Path folder) {
-        var problems = new RowProblems();
-        List<TableProfile> tables = Drafts.tables(Inputs.tables(files, folder, problems));
-        Schema extended =
-                options.current()
-                        .map(export ->
-                                new SchemaExtension(schema, tables, problems)
-                                        .extended(new CurrentGraph(schema, export)))
-                        .orElse(schema);
-        return mapped(tables, extended, options, folder, problems);
+        return of(
+                files,
+                options,
+                folder,
+                (tables, problems) ->
+                        options.current()
+                                .map(export ->
+                                        new SchemaExtension(schema, tables, problems)
+                                                .extended(new CurrentGraph(schema, export)))
+                                .orElse(schema));
+    }
+
+    private static Proposal of(
+            List<InputFile> files,
+            ImportOptions options,
+            Path folder,
+            BiFunction<List<TableProfile>, RowProblems, Schema> schema) {
+        try {
+            return MappedTables.during(
+                    folder,
+                    ConvertedBytes::count,
+                    () -> {
+                        var problems = new RowProblems();
+                        List<TableProfile> tables =
+                                Drafts.tables(Inputs.tables(files, folder, problems));
+                        return mapped(
+                                tables, schema.apply(tables, problems), options, folder, problems);
+                    });
+        } finally {
+            DurableFiles.delete(Inputs.spools(folder));
+        }
     }
 
     private static Proposal mapped(
@@ -142,11 +175,12 @@ public final class Proposal {
     }
 
     /**
-     * JSONL files with the rows for a load. A row has the same line as in its source, and the file
-     * the same name.
+     * Opens the rows for a load, as often as needed while the folder exists. A row has the line and
+     * the name of its file. The caller closes the sources. The supplier holds no memory of the
+     * proposal.
      */
-    public List<Path> rows() {
-        return converted.files();
+    public Supplier<List<RowSource>> rows() {
+        return converted.sources();
     }
 
     /** The rows that could not be converted as they are. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What becomes of the files of one table.
@@ -39,7 +40,9 @@ public record ProposedTable(
         key = List.copyOf(key);
         columns = List.copyOf(columns);
         references = List.copyOf(references);
-        nulls = Collections.unmodifiableMap(new LinkedHashMap<>(nulls));
+        var sorted = new LinkedHashMap<>(nulls);
+        sorted.replaceAll((_, words) -> new TreeSet<>(words));
+        nulls = Collections.unmodifiableMap(sorted);
         leftOut = List.copyOf(leftOut);
     }
 

@@ -1,8 +1,10 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.InputFile.TableColumn;
 import dev.hedgerow.imports.TableDraft.Reference;
+import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.ReferenceNames;
@@ -12,18 +14,22 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the columns whose values are keys of other tables. Names count as much as values, because
  * every column of small numbers is contained in the keys 1, 2, 3.
  */
 final class ReferenceSearch {
+    /** The name of its passes in the progress. */
+    static final String STEP = "references";
+
     /** The least share of known values if the column's name names the other table. */
     private static final double SHARE_WITH_NAME = 0.5;
 
@@ -83,9 +89,16 @@ final class ReferenceSearch {
                 }
             }
         }
-        if (!candidates.isEmpty()) {
-            draft.profile.read(row -> candidates.forEach(c -> c.addRow(draft, row.values())));
-        }
+        // a reference whose name says so beats all others, which then need no lookups
+        count(draft, candidates.stream().filter(c -> c.named).toList());
+        List<ColumnProfile> decided =
+                candidates.stream()
+                        .filter(c -> c.named && c.isReference(draft))
+                        .map(c -> c.column)
+                        .toList();
+        count(
+                draft,
+                candidates.stream().filter(c -> !c.named && !decided.contains(c.column)).toList());
         for (ColumnProfile column : draft.profile.columns()) {
             TableColumn chosen = choice.references().get(column.name());
             if (chosen == null) {
@@ -99,6 +112,40 @@ final class ReferenceSearch {
                 draft.references.add(chosen(draft, column, chosen));
             }
         }
+    }
+
+    /** Looks up the values of the candidates' columns among their keys. */
+    private static void count(TableDraft draft, List<Candidate> candidates) {
+        if (candidates.isEmpty()) {
+            return;
+        }
+        List<String> key = draft.key.size() == 1 ? draft.key : List.of();
+        List<String> columns =
+                Stream.concat(candidates.stream().map(c -> c.column.name()), key.stream()).toList();
+        draft.profile.read(
+                STEP,
+                columns,
+                batch -> {
+                    var hashes = new HashMap<String, long[]>();
+                    batch.values()
+                            .forEach((name, cells) ->
+                                    hashes.put(
+                                            name, Cells.looseHashes(List.of(cells), cells.size())));
+                    for (Candidate candidate : candidates) {
+                        String name = candidate.column.name();
+                        long[] own = Objects.requireNonNull(hashes.get(name));
+                        candidate.add(TableProfile.cells(batch, name), own);
+                        for (String other : key) {
+                            if (!other.equals(name)) {
+                                candidate.addCopies(
+                                        TableProfile.cells(batch, name),
+                                        own,
+                                        TableProfile.cells(batch, other),
+                                        Objects.requireNonNull(hashes.get(other)));
+                            }
+                        }
+                    }
+                });
     }
 
     /** Takes the best candidate, or reports them if none is clearly meant. */
@@ -276,7 +323,11 @@ final class ReferenceSearch {
         private final boolean isHint;
 
         private final Optional<String> by;
-        private final LongSet found = new LongSet();
+
+        /** The hash of the first match, and whether a later one differs. */
+        private long firstMatch;
+
+        private boolean hasSeveralMatches;
         private long values;
         private long matches;
 
@@ -298,13 +349,27 @@ final class ReferenceSearch {
             this.named = named;
         }
 
-        void addRow(TableDraft draft, Map<String, @Nullable Object> row) {
-            Object cell = row.get(column.name());
-            CellValue.references(column, cell).forEach(this::add);
-            if (cell != null && draft.key.size() == 1 && !draft.key.contains(column.name())) {
-                Object key = row.get(draft.key.getFirst());
+        void add(ValueVector cells, long[] hashes) {
+            for (int row = 0; row < hashes.length; row++) {
+                if (CellValue.isOneReference(column, cells, row)) {
+                    values += matches(hashes[row]) || !Cells.isNullWord(cells, row) ? 1 : 0;
+                } else {
+                    for (Object value : CellValue.references(column, cells.raw(row))) {
+                        values +=
+                                matches(Cells.looseHash(value)) || !ColumnProfile.isNullWord(value)
+                                        ? 1
+                                        : 0;
+                    }
+                }
+            }
+        }
+
+        void addCopies(ValueVector cells, long[] hashes, ValueVector own, long[] ownHashes) {
+            for (int row = 0; row < hashes.length; row++) {
                 copies +=
-                        key != null && ColumnProfile.hash(key) == ColumnProfile.hash(cell) ? 1 : 0;
+                        hashes[row] == ownHashes[row] && !cells.isNull(row) && !own.isNull(row)
+                                ? 1
+                                : 0;
             }
         }
 
@@ -323,23 +388,19 @@ final class ReferenceSearch {
                     : (draft == target || isText(column)) && 2 * copies > matches;
         }
 
-        private void add(@Nullable Object value) {
-            if (value != null) {
-                long hash = ColumnProfile.hash(value);
-                boolean known = keys.contains(hash);
-                values += known || !ColumnProfile.isNullWord(value) ? 1 : 0;
-                if (known) {
-                    matches++;
-                    if (found.size() < 2) {
-                        found.add(hash);
-                    }
-                }
+        /** Whether a value is one of the keys, which is counted. */
+        private boolean matches(long hash) {
+            if (!keys.contains(hash)) {
+                return false;
             }
+            firstMatch = matches++ == 0 ? hash : firstMatch;
+            hasSeveralMatches |= hash != firstMatch;
+            return true;
         }
 
         boolean isReference(TableDraft draft) {
             double min = named || draft.isEnd(column.name()) ? SHARE_WITH_NAME : SHARE_WITHOUT_NAME;
-            return reference().share() >= min && (named || found.size() > 1) && !isCopy(draft);
+            return reference().share() >= min && (named || hasSeveralMatches) && !isCopy(draft);
         }
 
         Reference reference() {

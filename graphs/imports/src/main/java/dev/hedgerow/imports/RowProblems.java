@@ -1,7 +1,6 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.column.ColumnProfile;
-import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.NumberDoubt;
 import dev.hedgerow.schema.Property;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Counts problems, with the first examples of each. */
 final class RowProblems {
@@ -19,24 +19,39 @@ final class RowProblems {
 
     private record Subject(RowProblem.Kind kind, String table, String column, String type) {}
 
-    private static final class Entry {
+    /** The rows with one problem. */
+    static final class Entry {
         private long rows;
         private final LongSet created = new LongSet();
         private final List<String> examples = new ArrayList<>();
+
+        /** Counts a row. Only the first examples are asked for. */
+        void add(Supplier<Object> example) {
+            rows++;
+            if (examples.size() < EXAMPLES_MAX) {
+                String text = example.get().toString();
+                if (!examples.contains(text)) {
+                    examples.add(text);
+                }
+            }
+        }
+
+        /** Counts a node that is created, by the hash of its key. */
+        void addCreated(long hash) {
+            created.add(hash);
+        }
     }
 
-    /** Counts a row whose own key has a problem. */
-    void add(RowProblem.Kind kind, TableLayout layout, String column, Object example) {
-        add(kind, layout, column, layout.type().name(), example);
-    }
-
-    void add(RowProblem.Kind kind, TableLayout layout, String column, String type, Object example) {
-        add(new Subject(kind, layout.table().name(), column, type), example);
+    /** The entry for a problem that has occurred. */
+    Entry of(RowProblem.Kind kind, TableLayout layout, String column, String type) {
+        return entries.computeIfAbsent(
+                new Subject(kind, layout.table().name(), column, type), _ -> new Entry());
     }
 
     /** Counts a line of a file. */
     void add(RowProblem.Kind kind, InputFile file, long line) {
-        add(new Subject(kind, file.name(), "", ""), "line " + line);
+        entries.computeIfAbsent(new Subject(kind, file.name(), "", ""), _ -> new Entry())
+                .add(() -> "line " + line);
     }
 
     /** Adds a doubt about a whole column. */
@@ -50,18 +65,6 @@ final class RowProblems {
         entry.rows = column.values();
         examples.stream().limit(EXAMPLES_MAX).forEach(entry.examples::add);
         entries.put(new Subject(kind, table.name(), column.name(), type), entry);
-    }
-
-    private void add(Subject subject, Object example) {
-        Entry entry = entries.computeIfAbsent(subject, _ -> new Entry());
-        entry.rows++;
-        if (subject.kind() == RowProblem.Kind.CREATED_NODE) {
-            entry.created.add(Hash.of(List.of(example)));
-        }
-        String text = example.toString();
-        if (entry.examples.size() < EXAMPLES_MAX && !entry.examples.contains(text)) {
-            entry.examples.add(text);
-        }
     }
 
     /** Adds a column whose values look like numbers, but can be several ones. */

@@ -1,25 +1,25 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.DecimalMark;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * The rows of a file with the profiles of their columns, and the column that identifies a row.
@@ -54,43 +54,41 @@ final class TableProfile {
     private static final int FIRST_COLUMN = 20;
 
     private final String type;
+    private final List<Spool> spools;
     private final List<InputFile> files;
     private final Map<String, ColumnProfile> columns;
     private final long rows;
     private String shortType;
 
     private TableProfile(
-            String type, List<InputFile> files, Map<String, ColumnProfile> columns, long rows) {
+            String type, List<Spool> spools, Map<String, ColumnProfile> columns, long rows) {
         this.type = type;
         this.shortType = type;
-        this.files = List.copyOf(files);
+        this.spools = List.copyOf(spools);
+        this.files = spools.stream().map(Spool::file).toList();
         this.columns = columns;
         this.rows = rows;
     }
 
-    /**
-     * Reads the files.
-     *
-     * @param rowsBefore the rows of the tables before, for the limit
-     */
-    static TableProfile read(String type, List<InputFile> files, long rowsBefore) {
+    /** Profiles the columns of the files. */
+    static TableProfile of(String type, List<Spool> spools) {
         var columns = new LinkedHashMap<String, ColumnProfile>();
         long[] rows = {0};
-        for (InputFile file : files) {
-            BiConsumer<ColumnProfile, @Nullable Object> add =
-                    file.isTyped() ? ColumnProfile::addTyped : ColumnProfile::add;
-            file.read(row -> {
-                if (rowsBefore + ++rows[0] > InputFile.ROWS_MAX) {
-                    throw HedgerowException.of(
-                            Failure.LIMIT_EXCEEDED,
-                            "The files have more than %,d rows: write a schema, and use 'hedgerow load'"
-                                    .formatted(InputFile.ROWS_MAX));
-                }
-                row.values()
-                        .forEach((name, value) ->
-                                add.accept(
-                                        columns.computeIfAbsent(name, ColumnProfile::new), value));
-            });
+        for (Spool spool : spools) {
+            InputFile file = spool.file();
+            boolean isTyped = file.isTyped();
+            var _ =
+                    spool.read(
+                            "types",
+                            Optional.empty(),
+                            batch -> {
+                                rows[0] += batch.size();
+                                batch.values()
+                                        .forEach((name, cells) ->
+                                                columns.computeIfAbsent(name, ColumnProfile::new)
+                                                        .add(cells, isTyped));
+                                return true;
+                            });
             file.leftOut().forEach(columns::remove);
             file.declaredTypes()
                     .forEach((column, declared) ->
@@ -102,12 +100,12 @@ final class TableProfile {
                             Optional.ofNullable(columns.get(column))
                                     .ifPresent(profile -> profile.setType(chosen)));
         }
-        files.getFirst()
-                .dialect()
+        InputFile first = spools.getFirst().file();
+        first.dialect()
                 .dayFirst()
                 .ifPresent(order -> columns.values().forEach(column -> column.setDayFirst(order)));
-        shareDecimalMark(columns.values(), files.getFirst().decimalMark());
-        return new TableProfile(type, files, columns, rows[0]);
+        shareDecimalMark(columns.values(), first.decimalMark());
+        return new TableProfile(type, spools, columns, rows[0]);
     }
 
     /** The given decimal mark, or else one that the columns agree on, decides what 1.000 is. */
@@ -129,7 +127,7 @@ final class TableProfile {
 
     /** The same table for rows of another type. */
     TableProfile withType(String name) {
-        return new TableProfile(name, files, columns, rows);
+        return new TableProfile(name, spools, columns, rows);
     }
 
     /** The name for the type of the rows. */
@@ -160,9 +158,31 @@ final class TableProfile {
         return String.join(", ", files.stream().map(InputFile::name).toList());
     }
 
-    /** Passes all rows to the consumer. */
-    void read(Consumer<Row.NodeRow> consumer) {
-        files.forEach(file -> file.read(consumer));
+    /**
+     * Passes some columns of all rows to the consumer.
+     *
+     * @param step names the pass in the progress
+     */
+    void read(String step, Collection<String> names, Consumer<RowBatch> consumer) {
+        var _ =
+                readWhile(
+                        step,
+                        names,
+                        batch -> {
+                            consumer.accept(batch);
+                            return true;
+                        });
+    }
+
+    /** Like {@link #read} while the consumer returns true. Returns whether it always has. */
+    boolean readWhile(String step, Collection<String> names, Predicate<RowBatch> consumer) {
+        Optional<Set<String>> wanted = Optional.of(new LinkedHashSet<>(names));
+        return spools.stream().allMatch(spool -> spool.read(step, wanted, consumer));
+    }
+
+    /** A column that was {@linkplain #read read}. */
+    static ValueVector cells(RowBatch batch, String column) {
+        return Objects.requireNonNull(batch.values().get(column));
     }
 
     long rows() {

@@ -65,12 +65,8 @@ class LosslessImportTest {
                 Files.createTempDirectory(folder, "out"));
     }
 
-    private static String rows(Proposal proposal) throws IOException {
-        var text = new StringBuilder();
-        for (Path file : proposal.rows()) {
-            text.append(Files.readString(file));
-        }
-        return text.toString();
+    private static String rows(Proposal proposal) {
+        return ConvertedText.of(proposal);
     }
 
     @Test

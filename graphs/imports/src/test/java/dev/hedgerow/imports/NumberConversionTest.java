@@ -82,11 +82,7 @@ class NumberConversionTest {
         return List.of(InputFile.parse(file.toString(), List.of(), InputFile.Progress.NONE));
     }
 
-    private static String rows(Proposal proposal) throws IOException {
-        StringBuilder rows = new StringBuilder();
-        for (Path file : proposal.rows()) {
-            rows.append(Files.readString(file));
-        }
-        return rows.toString();
+    private static String rows(Proposal proposal) {
+        return ConvertedText.of(proposal);
     }
 }

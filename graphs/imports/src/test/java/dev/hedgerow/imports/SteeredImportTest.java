@@ -71,12 +71,8 @@ class SteeredImportTest {
     }
 
     /** With single quotes. */
-    private static String rows(Proposal proposal) throws IOException {
-        var text = new StringBuilder();
-        for (Path file : proposal.rows()) {
-            text.append(Files.readString(file));
-        }
-        return text.toString().replace('"', '\'');
+    private static String rows(Proposal proposal) {
+        return ConvertedText.of(proposal).replace('"', '\'');
     }
 
     private List<String> violations(InputFile... files) {

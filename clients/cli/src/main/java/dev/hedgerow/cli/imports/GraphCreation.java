@@ -9,10 +9,7 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ResultTable;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
-import dev.hedgerow.imports.ImportOptions;
-import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,28 +24,25 @@ final class GraphCreation {
     private static final int ROWS = 3;
 
     private final ImportContext context;
+    private final TableUpload upload;
     private final Session session;
 
-    GraphCreation(ImportContext context) {
+    GraphCreation(ImportContext context, TableUpload upload) {
+        this.upload = upload;
         this.context = context;
         this.session = context.session();
     }
 
-    int run(Path folder) throws IOException {
+    int run() throws IOException {
         if (context.address().at().isPresent()) {
             throw UsageErrors.of(
                     "There is no graph %s yet: import into it without a branch first"
                             .formatted(context.address().graph()));
         }
         var rules = context.rules();
-        var options = new ImportOptions(rules.repeated(), rules.missing(), false, Optional.empty());
         Optional<Schema> edited = context.editedSchema();
-        Proposal proposal =
-                edited.isPresent()
-                        ? Proposal.of(context.files(), edited.get(), options, folder)
-                        : Proposal.of(context.files(), options, folder);
-        context.progressBar().close();
-        context.keepRejected(proposal);
+        TableProposal proposal = upload.propose(false, edited);
+        upload.keepRejected(proposal);
         if (!session.json()) {
             edited.ifPresent(_ ->
                     session.terminal()
@@ -58,13 +52,13 @@ final class GraphCreation {
         } else if (!rules.yes()) {
             answer(proposal, Optional.empty(), List.of());
         }
-        return answered(proposal, edited.isPresent(), folder);
+        return answered(proposal, edited.isPresent());
     }
 
-    private int answered(Proposal proposal, boolean edited, Path folder) throws IOException {
+    private int answered(TableProposal proposal, boolean edited) throws IOException {
         String name = context.address().graph();
         Path file = context.schemaFile();
-        String text = Schemas.print(proposal.schema());
+        String text = proposal.schema();
         char answer =
                 context.ask(
                         "Create the graph %s and load these rows? [Y]es, [n]o, [e]dit %s first:"
@@ -85,7 +79,7 @@ final class GraphCreation {
             Files.writeString(file, text);
         }
         session.node().graphs().create(name, text, file.toString(), null);
-        WriteResult written = loaded(proposal, folder);
+        WriteResult written = loaded();
         if (session.json()) {
             return answer(proposal, Optional.of(written), List.copyOf(queries(proposal).keySet()));
         }
@@ -98,23 +92,24 @@ final class GraphCreation {
     }
 
     /** An empty graph would make the next run an update, whose schema cannot change freely. */
-    private WriteResult loaded(Proposal proposal, Path folder) {
+    private WriteResult loaded() {
         try {
-            return context.load(proposal, context.address().branch(), folder, false);
+            return upload.load(context.address().branch(), false);
         } catch (RuntimeException e) {
             session.node().graphs().delete(context.address().graph());
             throw e;
         }
     }
 
-    private int answer(Proposal proposal, Optional<WriteResult> written, List<String> queries) {
+    private int answer(
+            TableProposal proposal, Optional<WriteResult> written, List<String> queries) {
         return session.answer(
                 ImportResult.of(context.address().graph(), proposal, List.of(), written, queries),
                 _ -> {});
     }
 
     /** The first queries that have rows. The import has succeeded, whatever becomes of them. */
-    private Map<String, QueryResult> queries(Proposal proposal) {
+    private Map<String, QueryResult> queries(TableProposal proposal) {
         Map<String, QueryResult> answered = new LinkedHashMap<>();
         for (String cypher : proposal.queries()) {
             if (answered.size() < QUERIES) {

@@ -1,14 +1,11 @@
 package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.Import;
-import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphImport;
-import dev.hedgerow.kernel.Ids;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,12 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/**
- * The import of files that describe a graph. The node reads them, because a script needs a
- * database.
- */
+/** The import of files that describe a graph. */
 record GraphFileImport(ImportContext context, List<Path> files, Optional<String> separator) {
     private static final int NAMES_MAX = 20;
 
@@ -34,12 +27,20 @@ record GraphFileImport(ImportContext context, List<Path> files, Optional<String>
             Import.ProposedGraph proposed,
             Optional<WriteResult> written) {}
 
+    /** The fields of a proposal that such files have. */
+    record Proposal(String schema, Import.ProposedGraph graph) {}
+
     int run() throws IOException {
         Session session = context.session();
         String name = context.address().graph();
-        try (GraphImport upload =
-                session.node().beginImport(new Ids(session.environment()).body())) {
-            GraphImport.Proposal proposal = propose(upload);
+        List<GraphImport.Upload> uploads =
+                files.stream()
+                        .map(file ->
+                                new GraphImport.Upload(
+                                        file, String.valueOf(file.getFileName()), Optional.empty()))
+                        .toList();
+        try (GraphImport upload = context.begin(uploads)) {
+            Proposal proposal = propose(upload);
             Function<Optional<WriteResult>, Result> result =
                     written -> new Result(name, proposal.schema(), proposal.graph(), written);
             if (!session.json() || !context.rules().yes()) {
@@ -54,15 +55,14 @@ record GraphFileImport(ImportContext context, List<Path> files, Optional<String>
                 session.print("Nothing was written.");
                 return 1;
             }
-            String names =
-                    files.stream()
-                            .map(file -> String.valueOf(file.getFileName()))
-                            .collect(Collectors.joining(", "));
             WriteResult written =
-                    upload.create(
-                            name,
-                            TextFormat.cut("import " + names, 200),
-                            progress -> show("loading", progress));
+                    upload.load(
+                            new Import.LoadImport(
+                                    name,
+                                    Optional.of(true),
+                                    Optional.of(context.message()),
+                                    Optional.empty(),
+                                    Optional.empty()));
             context.progressBar().close();
             return session.answer(
                     result.apply(Optional.of(written)),
@@ -79,24 +79,31 @@ record GraphFileImport(ImportContext context, List<Path> files, Optional<String>
         }
     }
 
-    private GraphImport.Proposal propose(GraphImport upload) throws IOException {
-        try (ProgressBar bar = context.progressBar()) {
-            for (int i = 0; i < files.size(); i++) {
-                bar.show("sending", i, files.size(), String.valueOf(files.get(i).getFileName()));
-                upload.send(files.get(i));
-            }
-            var separators = new HashMap<String, String>();
-            for (Path file : files) {
-                separator.ifPresent(
-                        each -> separators.put(String.valueOf(file.getFileName()), each));
-            }
-            return upload.propose(separators, progress -> show("reading", progress));
+    private Proposal propose(GraphImport upload) {
+        var separators = new HashMap<String, Import.FileChoice>();
+        for (Path file : files) {
+            separator.ifPresent(each ->
+                    separators.put(
+                            String.valueOf(file.getFileName()),
+                            Import.FileChoice.separatedBy(each)));
         }
-    }
-
-    private void show(String step, Operation.Progress progress) {
-        context.progressBar()
-                .show(step, progress.done(), progress.total().orElse(0L), progress.unit());
+        var choices =
+                new Import.ImportChoices(
+                        Optional.empty(),
+                        Optional.of(separators),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(files.size()));
+        try {
+            return upload.propose(choices, Proposal.class);
+        } finally {
+            context.progressBar().close();
+        }
     }
 
     private void print(Import.ProposedGraph graph) {

@@ -8,10 +8,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.Export;
 import dev.hedgerow.client.GraphClient;
-import dev.hedgerow.imports.ImportOptions;
-import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -19,36 +16,34 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** A later import, which changes the rows of a graph and extends its schema. */
 final class GraphUpdate {
     private final ImportContext context;
+    private final TableUpload upload;
     private final Session session;
     private final GraphClient graph;
     private final String branch;
 
-    GraphUpdate(ImportContext context) {
+    GraphUpdate(ImportContext context, TableUpload upload) {
+        this.upload = upload;
         this.context = context;
         this.session = context.session();
         this.graph = context.graph();
         this.branch = context.address().branch();
     }
 
-    int run(Path folder) throws IOException {
+    int run() throws IOException {
         var rules = context.rules();
-        Path current = export(folder.resolve("current.jsonl"));
-        var options =
-                new ImportOptions(
-                        rules.repeated(), rules.missing(), rules.sync(), Optional.of(current));
-        Proposal proposal = Proposal.of(context.files(), schema(), options, folder);
+        Optional<Schema> edited = context.editedSchema();
+        edited.ifPresent(this::refuseOutdated);
+        TableProposal proposal = upload.propose(true, edited);
         refuseLosses(proposal);
-        String text = Schemas.print(proposal.schema());
+        String text = proposal.schema();
         Plan plan = graph.planSchema(request(text, branch));
         if (!plan.refusals().isEmpty()) {
             throw HedgerowException.refused(
@@ -57,9 +52,8 @@ final class GraphUpdate {
                             .formatted(context.address()),
                     plan.refusals());
         }
-        WriteResult preview = preview(proposal, plan, text, folder);
-        context.progressBar().close();
-        context.keepRejected(proposal);
+        WriteResult preview = preview(plan, text);
+        upload.keepRejected(proposal);
         if (!session.json()) {
             new ProposalText(session).print(proposal, plan.steps(), preview);
         } else if (!rules.yes()) {
@@ -79,11 +73,11 @@ final class GraphUpdate {
             session.print("Nothing was written.");
             return 1;
         }
-        return write(proposal, plan, text, folder);
+        return write(proposal, plan, text);
     }
 
     /** Earlier files decided the keys and types, and nobody reads the notes of a daily job. */
-    private void refuseLosses(Proposal proposal) {
+    private void refuseLosses(TableProposal proposal) {
         boolean hasRule = context.rules().chosen().isPresent();
         List<Violation> losses =
                 proposal.losses().stream()
@@ -129,8 +123,8 @@ final class GraphUpdate {
     }
 
     /** Without a key, a changed row is usually a new one that has the position of an old one. */
-    private static void refuseOverwrites(Proposal proposal, WriteResult preview) {
-        for (String type : proposal.positionalTypes()) {
+    private static void refuseOverwrites(TableProposal proposal, WriteResult preview) {
+        for (String type : proposal.positional()) {
             Counts counts = preview.counts().get(type);
             if (counts != null && counts.updated() + counts.deleted() > 0) {
                 throw HedgerowException.of(
@@ -142,12 +136,12 @@ final class GraphUpdate {
         }
     }
 
-    private int write(Proposal proposal, Plan plan, String text, Path folder) throws IOException {
+    private int write(TableProposal proposal, Plan plan, String text) throws IOException {
         if (!plan.steps().isEmpty()) {
             apply(text, branch);
             Files.writeString(context.schemaFile(), text);
         }
-        WriteResult written = context.load(proposal, branch, folder, false);
+        WriteResult written = upload.load(branch, false);
         if (session.json()) {
             return answer(proposal, plan, written);
         }
@@ -160,32 +154,11 @@ final class GraphUpdate {
         return 0;
     }
 
-    private int answer(Proposal proposal, Plan plan, WriteResult written) {
+    private int answer(TableProposal proposal, Plan plan, WriteResult written) {
         String name = context.address().graph();
         return session.answer(
                 ImportResult.of(name, proposal, plan.steps(), Optional.of(written), List.of()),
                 _ -> {});
-    }
-
-    private Path export(Path file) throws IOException {
-        try (Export rows = graph.export(Optional.of(graph.headAddress(branch)));
-                BufferedWriter target = Files.newBufferedWriter(file)) {
-            for (var row = rows.next(); row.isPresent(); row = rows.next()) {
-                target.write(row.get());
-                target.write('\n');
-            }
-        }
-        return file;
-    }
-
-    /** The schema of the file, which can have changes of the user, or else that of the graph. */
-    private Schema schema() throws IOException {
-        Optional<Schema> edited = context.editedSchema();
-        edited.ifPresent(this::refuseOutdated);
-        return edited.isPresent()
-                ? edited.get()
-                : Schemas.parse(
-                        context.address().toString(), graph.schema(Optional.of(branch)).text());
     }
 
     /** A file from before a schema change would undo that change, so it may only add. */
@@ -218,15 +191,15 @@ final class GraphUpdate {
     }
 
     /** What a load would change; with another schema, on a branch that is deleted again. */
-    private WriteResult preview(Proposal proposal, Plan plan, String text, Path folder) {
+    private WriteResult preview(Plan plan, String text) {
         if (plan.steps().isEmpty()) {
-            return context.load(proposal, branch, folder, true);
+            return upload.load(branch, true);
         }
         String trial = "import-" + new Ids(session.environment()).body();
         graph.createBranch(trial, branch);
         try {
             apply(text, trial);
-            return context.load(proposal, trial, folder, true);
+            return upload.load(trial, true);
         } finally {
             graph.deleteBranch(trial);
         }

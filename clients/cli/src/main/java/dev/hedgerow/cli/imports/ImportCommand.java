@@ -4,7 +4,6 @@ import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
-import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.connectors.Connectors;
 import dev.hedgerow.imports.GraphFormat;
@@ -114,7 +113,7 @@ public final class ImportCommand {
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<String> paths = unpacked(expanded(files), folder.path());
-            List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark, bar);
+            List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark);
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
@@ -122,15 +121,16 @@ public final class ImportCommand {
             var separator = Optional.ofNullable(fileOptions.separator);
             return format.isPresent()
                     ? graph(of.apply(inputs), format.get(), exists, hasOptions, separator)
-                    : tables(of.apply(fileOptions.apply(inputs)), exists, folder.path());
+                    : tables(of.apply(fileOptions.apply(inputs)), exists);
         }
     }
 
-    private static int tables(ImportContext context, boolean exists, Path folder)
-            throws IOException {
-        return exists
-                ? new GraphUpdate(context).run(folder)
-                : new GraphCreation(context).run(folder);
+    private static int tables(ImportContext context, boolean exists) throws IOException {
+        try (var upload = new TableUpload(context)) {
+            return exists
+                    ? new GraphUpdate(context, upload).run()
+                    : new GraphCreation(context, upload).run();
+        }
     }
 
     private static int graph(
@@ -207,12 +207,10 @@ public final class ImportCommand {
     }
 
     private static List<InputFile> inputs(
-            List<String> files, List<String> nulls, @Nullable DecimalMark mark, ProgressBar bar) {
-        InputFile.Progress progress =
-                (name, bytes, total) ->
-                        bar.show("reading " + name, bytes, total, TextFormat.bytes(bytes));
+            List<String> files, List<String> nulls, @Nullable DecimalMark mark) {
+
         return files.stream()
-                .map(file -> InputFile.parse(file, nulls, progress))
+                .map(file -> InputFile.parse(file, nulls, InputFile.Progress.NONE))
                 .map(file ->
                         mark == null
                                 ? file

@@ -3,20 +3,19 @@ package dev.hedgerow.cli.imports;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.client.Load;
 import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
-import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedReader;
@@ -24,7 +23,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -36,7 +34,6 @@ record ImportContext(
         List<InputFile> files,
         Rules rules,
         ProgressBar progressBar) {
-    private static final String MESSAGE = "import ";
 
     /**
      * The options of the command.
@@ -56,18 +53,6 @@ record ImportContext(
     /** The file with the schema, in the current folder. */
     Path schemaFile() {
         return Path.of(address.graph().replace('/', '-') + ".pg");
-    }
-
-    /**
-     * Writes the skipped rows beside the schema file. Its name does not end with .csv, so that no
-     * later import takes it.
-     */
-    void keepRejected(Proposal proposal) throws IOException {
-        Path file = Path.of(address.graph().replace('/', '-') + ".rejected");
-        if (proposal.rejected().isPresent()) {
-            Files.copy(proposal.rejected().get(), file, StandardCopyOption.REPLACE_EXISTING);
-            session.terminal().err().println("The rows that cannot be read are in " + file);
-        }
     }
 
     /** The schema of the file, if there is one. */
@@ -98,26 +83,40 @@ record ImportContext(
         return answer.isEmpty() ? 'y' : answer.charAt(0);
     }
 
-    /** Loads the rows of the proposal into a branch, or shows what would change. */
-    WriteResult load(Proposal proposal, String branch, Path folder, boolean preview) {
-        var options = new Load.Options(rules.sync() ? "sync" : "merge", List.of(), preview);
-        String names = String.join(", ", files.stream().map(InputFile::name).toList());
-        var load =
-                new Load(
-                        branch,
-                        List.of(),
-                        List.of(),
-                        proposal.rows(),
-                        TextFormat.cut(MESSAGE + names, 200),
-                        null,
-                        options);
-        try {
-            return graph().load(load, listener(progressBar));
-        } catch (ClientException e) {
-            throw ConvertedFiles.named(e, folder);
-        } finally {
-            progressBar.close();
-        }
+    /** The message of the commit. */
+    String message() {
+        return TextFormat.cut(
+                "import " + String.join(", ", files.stream().map(InputFile::name).toList()), 200);
+    }
+
+    /** Begins an import on the node, whose progress the bar shows. */
+    GraphImport begin(List<GraphImport.Upload> uploads) {
+        Load.Listener load = listener(progressBar);
+        var shown =
+                new GraphImport.Listener() {
+                    @Override
+                    public void sent(long bytes, long total) {
+                        load.sent(bytes, total);
+                    }
+
+                    @Override
+                    public void proposing(Operation.Progress progress) {
+                        String figures =
+                                (progress.text().isEmpty() ? "" : progress.text() + ", ")
+                                        + TextFormat.bytes(progress.done());
+                        progressBar.show(
+                                "reading " + progress.unit(),
+                                progress.done(),
+                                progress.total().orElse(0L),
+                                figures);
+                    }
+
+                    @Override
+                    public void working(Operation.Progress progress) {
+                        load.working(progress);
+                    }
+                };
+        return session.node().beginImport(new Ids(session.environment()).body(), uploads, shown);
     }
 
     static Load.Listener listener(ProgressBar progressBar) {

@@ -1,10 +1,8 @@
 package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
-import dev.hedgerow.schema.Schemas;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,13 +25,13 @@ record ImportResult(
         List<String> queries) {
     static ImportResult of(
             String graph,
-            Proposal proposal,
+            TableProposal proposal,
             List<String> steps,
             Optional<WriteResult> written,
             List<String> queries) {
         return new ImportResult(
                 graph,
-                Schemas.print(proposal.schema()),
+                proposal.schema(),
                 steps,
                 proposal.tables(),
                 proposal.problems(),

@@ -8,7 +8,6 @@ import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ChangeTable;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.RowProblem;
@@ -29,7 +28,7 @@ final class ProposalText {
     }
 
     /** Prints a proposal for a new graph. */
-    void print(Proposal proposal) {
+    void print(TableProposal proposal) {
         tables(proposal.tables());
         Set<String> implied =
                 proposal.problems().stream()
@@ -59,7 +58,7 @@ final class ProposalText {
     }
 
     /** Prints what an import changes in a graph. */
-    void print(Proposal proposal, List<String> steps, WriteResult preview) {
+    void print(TableProposal proposal, List<String> steps, WriteResult preview) {
         tables(proposal.tables());
         notes(proposal, Set.of());
         if (!steps.isEmpty()) {
@@ -126,7 +125,7 @@ final class ProposalText {
                         TextFormat.count(reference.matches()), TextFormat.count(reference.rows()));
     }
 
-    private void notes(Proposal proposal, Set<String> implied) {
+    private void notes(TableProposal proposal, Set<String> implied) {
         List<String> notes = new ArrayList<>();
         for (ProposedTable table : proposal.tables()) {
             table.nulls()

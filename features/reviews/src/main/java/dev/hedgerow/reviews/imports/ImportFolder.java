@@ -1,5 +1,8 @@
 package dev.hedgerow.reviews.imports;
 
+import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.GraphRows;
@@ -13,9 +16,11 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,11 +29,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,12 +46,16 @@ import java.util.regex.Pattern;
  * <p>{@link #close} ends the running request at its next report of progress.
  */
 final class ImportFolder implements AutoCloseable {
-    private static final int FILES_MAX = ZipArchive.FILES_MAX;
+    private static final int FILES_MAX = 1_000;
     private static final int NAME_MAX = ZipArchive.NAME_MAX;
-    private static final long BYTES_MAX = ZipArchive.BYTES_MAX;
+    private static final long BYTES_MAX = 16L << 30;
     private static final int BUFFER = 1 << 16;
 
     private final Path path;
+
+    /** Matches the directory of a stored file. */
+    private final Pattern directories;
+
     private final Clock clock;
     private final BooleanSupplier isValid;
     private final ReentrantLock lock = new ReentrantLock();
@@ -51,10 +64,14 @@ final class ImportFolder implements AutoCloseable {
     /** For each file that came in an archive, the name of that. */
     private final Map<String, String> archives = new HashMap<>();
 
+    /** For each file that came with one, its path at the caller. */
+    private final Map<String, String> origins = new HashMap<>();
+
     /** The bytes of each file or archive as it arrived. */
     private final Map<String, Long> received = new HashMap<>();
 
     private Optional<Converted> proposal = Optional.empty();
+    private Optional<Path> skipped = Optional.empty();
     private Optional<ImportLoad.Loaded> loaded = Optional.empty();
     private volatile boolean ended;
     private volatile long usedAt;
@@ -64,13 +81,15 @@ final class ImportFolder implements AutoCloseable {
      */
     ImportFolder(Path path, Clock clock, BooleanSupplier isValid) {
         this.path = path;
+        this.directories =
+                Pattern.compile(Pattern.quote(path.toString()) + "/(?:files|paths/([^/]+))/");
         this.isValid = isValid;
         this.clock = clock;
         this.usedAt = clock.nanos();
     }
 
     /** What a load needs of a proposal. The rest holds much memory. */
-    record Converted(Schema schema, List<Path> rows) {}
+    record Converted(Schema schema, Supplier<List<RowSource>> sources, LoadRequest.Mode mode) {}
 
     static HedgerowException missing() {
         return HedgerowException.of(
@@ -114,9 +133,10 @@ final class ImportFolder implements AutoCloseable {
     /**
      * Receives a file, which replaces one with the same name. A ZIP archive stands for its files.
      *
+     * @param origin its path at the caller
      * @return the number of its bytes
      */
-    public long receive(String name, InputStream content) {
+    public long receive(String name, Optional<String> origin, InputStream content) {
         boolean plain =
                 !name.isBlank()
                         && name.length() <= NAME_MAX
@@ -128,17 +148,19 @@ final class ImportFolder implements AutoCloseable {
                     "A file of an import needs a name of at most %d characters, without directories"
                             .formatted(NAME_MAX));
         }
+        origin.ifPresent(each -> checkOrigin(name, each));
         return use(() -> {
             requireRoom(files.containsKey(name) ? 0 : 1);
             remove(name);
             loaded = Optional.empty();
             long others = files.values().stream().mapToLong(Long::longValue).sum();
-            Path file = path.resolve("files").resolve(name);
+            origin.ifPresent(each -> origins.put(name, each));
+            Path file = stored(name);
             try {
-                Files.createDirectories(path.resolve("files"));
+                Files.createDirectories(file.resolveSibling(""));
                 long bytes = copy(content, file, BYTES_MAX - others);
                 if (ZipArchive.isArchive(name)) {
-                    unpack(file, BYTES_MAX - others);
+                    unpack(file, Math.min(ZipArchive.BYTES_MAX, BYTES_MAX - others));
                 } else {
                     files.put(name, bytes);
                 }
@@ -152,6 +174,42 @@ final class ImportFolder implements AutoCloseable {
                 throw e;
             }
         });
+    }
+
+    private static void checkOrigin(String name, String origin) {
+        if (ZipArchive.isArchive(name)
+                || origin.indexOf(0) >= 0
+                || Set.of("", ".", "..").contains(lastPart(origin))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The path of %s must end with the name of a table's file".formatted(name));
+        }
+    }
+
+    private static String lastPart(String origin) {
+        return origin.substring(origin.lastIndexOf('/') + 1);
+    }
+
+    /** A file with a path keeps the last part of that, in a directory of its own. */
+    private Path stored(String name) {
+        String origin = origins.get(name);
+        return origin == null
+                ? path.resolve("files").resolve(name)
+                : path.resolve("paths").resolve(name).resolve(lastPart(origin));
+    }
+
+    /** The name under which one of the {@link #paths} was sent. */
+    String nameOf(Path file) {
+        return file.startsWith(path.resolve("paths"))
+                ? file.getName(path.getNameCount() + 1).toString()
+                : String.valueOf(file.getFileName());
+    }
+
+    /** Fails unless this many files and archives have arrived. */
+    void requireReceived(int count) {
+        if (use(received::size) != count) {
+            throw missing();
+        }
     }
 
     private void requireRoom(int more) {
@@ -169,9 +227,10 @@ final class ImportFolder implements AutoCloseable {
             if (each.equals(name) || name.equals(archives.get(each))) {
                 files.remove(each);
                 archives.remove(each);
-                DurableFiles.delete(path.resolve("files").resolve(each));
+                DurableFiles.delete(stored(each));
             }
         }
+        origins.remove(name);
     }
 
     private void unpack(Path archive, long room) throws IOException {
@@ -180,7 +239,7 @@ final class ImportFolder implements AutoCloseable {
             List<Path> unpacked = ZipArchive.unpack(archive, folder, room, this::checkOpen);
             requireRoom(unpacked.size());
             for (Path each : unpacked) {
-                if (Files.exists(archive.resolveSibling(each.getFileName()))) {
+                if (files.containsKey(String.valueOf(each.getFileName()))) {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,
                             "%s has the file %s, and the import has one with that name: rename one"
@@ -189,6 +248,7 @@ final class ImportFolder implements AutoCloseable {
             }
             for (Path each : unpacked) {
                 String name = String.valueOf(each.getFileName());
+                origins.remove(name);
                 files.put(name, Files.size(Files.move(each, archive.resolveSibling(name))));
                 archives.put(name, String.valueOf(archive.getFileName()));
             }
@@ -226,20 +286,26 @@ final class ImportFolder implements AutoCloseable {
      * Makes a proposal for the files, which takes the place of the one before.
      *
      * @param inputs gives each file its options
-     * @param known the graph that gets the rows; empty for a new one
+     * @param given the schema to use; that of the graph by default
+     * @param known exports the graph that gets the rows, and returns its schema; empty for a new
+     *     one
      */
     public Proposal propose(
             Function<Path, InputFile> inputs,
             ImportOptions options,
+            Optional<Schema> given,
             Optional<Function<Path, Schema>> known) {
         return convert(rows -> {
             List<InputFile> all = paths().stream().map(inputs).toList();
             Proposal made;
             if (known.isEmpty()) {
-                made = Proposal.of(all, options, rows);
+                made =
+                        given.isPresent()
+                                ? Proposal.of(all, given.get(), options, rows)
+                                : Proposal.of(all, options, rows);
             } else {
                 Path export = rows.resolve("current.jsonl");
-                Schema schema = known.get().apply(export);
+                Schema schema = given.orElse(known.get().apply(export));
                 var update =
                         new ImportOptions(
                                 options.repeated(),
@@ -248,7 +314,15 @@ final class ImportFolder implements AutoCloseable {
                                 Optional.of(export));
                 made = Proposal.of(all, schema, update, rows);
             }
-            proposal = Optional.of(new Converted(made.schema(), made.rows()));
+            proposal =
+                    Optional.of(
+                            new Converted(
+                                    made.schema(),
+                                    made.rows(),
+                                    options.sync()
+                                            ? LoadRequest.Mode.SYNC
+                                            : LoadRequest.Mode.MERGE));
+            skipped = made.rejected();
             return made;
         });
     }
@@ -271,13 +345,21 @@ final class ImportFolder implements AutoCloseable {
     GraphRows proposeGraph(BiFunction<List<Path>, Path, GraphRows> reader) {
         return convert(rows -> {
             GraphRows made = reader.apply(paths(), rows);
-            proposal = Optional.of(new Converted(made.schema(), List.of(made.rows())));
+            Path file = made.rows();
+            Supplier<List<RowSource>> sources =
+                    () ->
+                            List.of(
+                                    JsonLines.of(
+                                            RowSource.bytes(file),
+                                            String.valueOf(file.getFileName()),
+                                            OptionalLong.of(file.toFile().length())));
+            proposal = Optional.of(new Converted(made.schema(), sources, LoadRequest.Mode.MERGE));
             return made;
         });
     }
 
     List<Path> paths() {
-        return files.keySet().stream().map(path.resolve("files")::resolve).toList();
+        return files.keySet().stream().map(this::stored).toList();
     }
 
     private <T> T convert(Function<Path, T> conversion) {
@@ -288,6 +370,7 @@ final class ImportFolder implements AutoCloseable {
             Path rows = path.resolve("rows");
             DurableFiles.delete(rows);
             proposal = Optional.empty();
+            skipped = Optional.empty();
             long bytes = received.values().stream().mapToLong(Long::longValue).sum();
             try {
                 Files.createDirectories(rows);
@@ -310,13 +393,40 @@ final class ImportFolder implements AutoCloseable {
             if (loaded.isEmpty()) {
                 loaded = Optional.of(action.apply(proposal.orElseThrow(ImportFolder::missing)));
                 proposal = Optional.empty();
+                skipped = Optional.empty();
                 files.clear();
+                origins.clear();
                 archives.clear();
                 received.clear();
                 DurableFiles.delete(path);
             }
             return loaded.orElseThrow();
         });
+    }
+
+    /** Uses the last proposal, which stays. */
+    <T> T preview(Function<Converted, T> action) {
+        return use(() -> action.apply(proposal.orElseThrow(ImportFolder::missing)));
+    }
+
+    /** Opens the CSV file of the rows that the last proposal has skipped. */
+    InputStream skipped() {
+        return preview(_ -> skipped.map(this::withNames).orElseGet(InputStream::nullInputStream));
+    }
+
+    private InputStream withNames(Path rows) {
+        Path copy = rows.resolveSibling("skipped.csv");
+        // an earlier request can still be reading it
+        DurableFiles.delete(copy);
+        try (BufferedReader source = Files.newBufferedReader(rows);
+                Writer target = Files.newBufferedWriter(copy)) {
+            for (String line = source.readLine(); line != null; line = source.readLine()) {
+                target.write(named(line, directory -> directory.replace("\"", "\"\"")) + "\n");
+            }
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "The skipped rows cannot be read");
+        }
+        return RowSource.bytes(copy);
     }
 
     /** The same failure with the names of the files instead of their paths on the node. */
@@ -330,12 +440,27 @@ final class ImportFolder implements AutoCloseable {
     }
 
     private String named(String text) {
-        return text.replaceAll(Pattern.quote(path.toString()) + "/files/", "");
+        return named(text, UnaryOperator.identity());
+    }
+
+    private String named(String text, UnaryOperator<String> escape) {
+        return directories
+                .matcher(text)
+                .replaceAll(found -> {
+                    String origin = origins.getOrDefault(found.group(1), "");
+                    return Matcher.quoteReplacement(
+                            escape.apply(origin.substring(0, origin.lastIndexOf('/') + 1)));
+                });
+    }
+
+    /** Whether a request is using the files. */
+    boolean isBusy() {
+        return lock.isLocked();
     }
 
     /** Whether the import had no request for this time, or its access token has ended. */
     boolean isLeft(Duration idle) {
-        boolean isIdle = !lock.isLocked() && clock.nanos() - usedAt > idle.toNanos();
+        boolean isIdle = !isBusy() && clock.nanos() - usedAt > idle.toNanos();
         return isIdle || !isValid.getAsBoolean();
     }
 

@@ -12,6 +12,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -20,12 +22,16 @@ import java.util.function.BooleanSupplier;
  * The imports that this node has files for. Each belongs to the token that began it.
  *
  * <p>An import ends when its token or session does, after half an hour without a request, and when
- * the token begins too many others.
+ * the token begins too many others while it is idle.
  */
 final class ImportFolders {
     private static final Duration IDLE_MAX = Duration.ofMinutes(30);
     private static final Duration CHECK = Duration.ofMinutes(1);
     private static final int OWNED_MAX = 4;
+
+    /** The limit for a token whose imports are all running. */
+    private static final int RUNNING_MAX = 16;
+
     private static final int ALL_MAX = 32;
 
     private final Path root;
@@ -65,13 +71,17 @@ final class ImportFolders {
                 return known;
             }
             List<Key> own = folders.keySet().stream().filter(k -> k.token().equals(token)).toList();
-            if (own.size() >= OWNED_MAX) {
-                replaced.add(folders.remove(own.getFirst()));
-            } else if (folders.size() >= ALL_MAX) {
+            Optional<Key> idle =
+                    own.stream()
+                            .filter(each -> !Objects.requireNonNull(folders.get(each)).isBusy())
+                            .findFirst();
+            if (own.size() >= OWNED_MAX && idle.isPresent()) {
+                replaced.add(folders.remove(idle.get()));
+            } else if (own.size() >= RUNNING_MAX || folders.size() >= ALL_MAX) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "The node has %d imports already: try again later, or use 'hedgerow import'"
-                                .formatted(ALL_MAX));
+                        "The node has %d imports already: try again later"
+                                .formatted(folders.size()));
             }
             if (folders.isEmpty()) {
                 var _ = environment.threads().start("imports", this::endIdle);

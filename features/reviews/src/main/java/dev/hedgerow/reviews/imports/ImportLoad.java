@@ -8,7 +8,6 @@ import dev.hedgerow.core.GraphResource;
 import dev.hedgerow.core.LoadResource;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.SchemaResource;
-import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.LoadRequest;
@@ -19,19 +18,15 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
 /**
- * Loads the rows of a proposal: into a new graph, or on a new branch of a graph that exists, with a
- * review. If it fails or is cancelled, the graph or the branch is deleted again.
+ * Loads the rows of a proposal: into a new graph, into a branch, or on a new branch with a review.
+ * If it fails or is cancelled, a new graph or branch is deleted again.
  */
 final class ImportLoad {
     private static final Duration CHECK = Duration.ofSeconds(1);
@@ -43,7 +38,7 @@ final class ImportLoad {
     private final Request request;
 
     /**
-     * @param branch of a graph that exists, which gets the rows before a review
+     * @param branch of a graph that exists, which gets the rows
      * @param progress gets the number of rows so far
      */
     public record Request(
@@ -96,6 +91,18 @@ final class ImportLoad {
                 throw e;
             }
         });
+    }
+
+    /** Commits the rows to a branch that exists. */
+    public Loaded commit() {
+        return folder.load(proposal ->
+                new Loaded(load(proposal, request.branch(), _ -> {}), Optional.empty()));
+    }
+
+    /** What {@link #commit} would change. */
+    public Loaded preview() {
+        return folder.preview(proposal ->
+                new Loaded(load(proposal, request.branch(), _ -> {}, true), Optional.empty()));
     }
 
     /** Writes the rows to a new branch of the graph, and asks for its merge into main. */
@@ -168,15 +175,17 @@ final class ImportLoad {
 
     private WriteResult load(
             ImportFolder.Converted proposal, String branch, LongConsumer progress) {
-        List<RowSource> sources = new ArrayList<>();
+        return load(proposal, branch, progress, false);
+    }
+
+    private WriteResult load(
+            ImportFolder.Converted proposal,
+            String branch,
+            LongConsumer progress,
+            boolean isPreview) {
+        List<RowSource> sources = proposal.sources().get();
+        var read = new AtomicLong();
         try {
-            for (Path file : proposal.rows()) {
-                sources.add(
-                        JsonLines.of(
-                                Files.newInputStream(file),
-                                String.valueOf(file.getFileName()),
-                                OptionalLong.of(Files.size(file))));
-            }
             var load =
                     new LoadResource.Load(
                             branch,
@@ -185,13 +194,16 @@ final class ImportLoad {
                             Optional.empty(),
                             (rows, bytes) -> {
                                 folder.checkOpen();
+                                read.set(rows);
                                 progress.accept(rows);
                                 request.progress().at(rows, bytes);
                             },
-                            LoadRequest.Mode.MERGE);
-            return core.loads().load(principal, request.graph(), load);
-        } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The converted rows cannot be read");
+                            proposal.mode());
+            WriteResult written =
+                    isPreview
+                            ? core.loads().preview(principal, request.graph(), load)
+                            : core.loads().load(principal, request.graph(), load);
+            return written.withRead(read.get());
         } finally {
             sources.forEach(RowSource::close);
         }

@@ -13,15 +13,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schema in the schema language
  * @param problems rows that cannot be loaded as they are
+ * @param losses the problems by which a load would drop or guess values
+ * @param positional the types whose rows are identified by their position in a file
  * @param unused files without rows
  * @param queries Cypher queries for the graph, the best ones first
- * @param samples the first rows of each file
+ * @param samples the first rows of each file, for up to 200 files
  * @param graph in place of tables, for files that describe a graph
  */
 public record ImportProposal(
         String schema,
         List<ProposedTable> tables,
         List<RowProblem> problems,
+        List<RowProblem> losses,
+        List<String> positional,
         List<String> unused,
         List<String> queries,
         Map<String, List<Map<String, @Nullable Object>>> samples,

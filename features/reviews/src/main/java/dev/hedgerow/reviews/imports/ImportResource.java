@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews.imports;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.FileChoice;
 import dev.hedgerow.api.Import.ImportChoices;
@@ -14,6 +15,7 @@ import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
 import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
@@ -41,6 +43,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,6 +67,7 @@ public final class ImportResource {
     private static final Duration ANALYSIS_MAX = Duration.ofHours(1);
     private static final int ID_MAX = 64;
     private static final int SAMPLE = 5;
+    private static final int SAMPLED_FILES_MAX = 200;
     private static final int NAME_CHARACTERS = 6;
     private static final int ROWS_PER_REPORT = 1000;
     private static final List<String> QUERIES =
@@ -93,6 +97,8 @@ public final class ImportResource {
                 Route.replying(ImportEndpoints.LOAD_IMPORT, this::load)
                         .needs(Privilege.WRITE, ACTION)
                         .auditedByItself(),
+                Route.replying(ImportEndpoints.SKIPPED_IMPORT_ROWS, this::skipped)
+                        .needs(Privilege.WRITE, ACTION),
                 Route.of(ImportEndpoints.END_IMPORT, this::end)
                         .needs(Privilege.WRITE, ACTION)
                         .unaudited("Only temporary files change"));
@@ -111,8 +117,21 @@ public final class ImportResource {
         String name = request.file();
         long bytes =
                 folders.open(call.principal().account(), id(request.id()), call.validity())
-                        .receive(name, call.stream());
+                        .receive(name, request.path(), call.stream());
         return new ImportFile(name, bytes);
+    }
+
+    private Reply skipped(Call call, OfImport request) {
+        InputStream rows = folders.find(call.principal().account(), id(request.id())).skipped();
+        Runnable end =
+                () -> {
+                    try {
+                        rows.close();
+                    } catch (IOException e) {
+                        throw HedgerowException.ofFile(e, "The skipped rows cannot be read");
+                    }
+                };
+        return new Reply.Relay(200, Endpoint.BYTES, rows, end, Map.of());
     }
 
     private ImportEnded end(Call call, OfImport request) {
@@ -124,7 +143,10 @@ public final class ImportResource {
         Principal principal = call.principal();
         ImportChoices body = request.body();
         ImportFolder folder = folders.find(principal.account(), id(request.id()));
-        return answer(
+        if (body.on().isPresent() && body.graph().isEmpty()) {
+            throw Call.invalid("'on' is a branch of 'graph': name the graph too");
+        }
+        return Progress.reply(
                 call,
                 "proposal",
                 progress ->
@@ -141,20 +163,9 @@ public final class ImportResource {
     }
 
     private ImportProposal proposed(
-            Principal principal,
-            ImportChoices body,
-            ImportFolder folder,
-            InputFile.Progress client) {
-        InputFile.Progress progress =
-                (file, bytes, total) -> {
-                    folder.checkOpen();
-                    var _ =
-                            ResourceAccount.current()
-                                    .offCpu(() -> {
-                                        client.read(file, bytes, total);
-                                        return file;
-                                    });
-                };
+            Principal principal, ImportChoices body, ImportFolder folder, Progress client) {
+        body.sent().ifPresent(folder::requireReceived);
+        var progress = new ProposalProgress(folder, client, core.environment().clock());
         boolean isCsv =
                 body.files().orElse(Map.of()).values().stream()
                         .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
@@ -179,7 +190,7 @@ public final class ImportResource {
     private static Optional<Character> separator(
             Path file, ImportChoices body, ImportFolder folder) {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
-        String name = String.valueOf(file.getFileName());
+        String name = folder.nameOf(file);
         return dialect(
                         Optional.ofNullable(choices.get(name))
                                 .or(() -> folder.archiveOf(name).map(choices::get)))
@@ -194,6 +205,10 @@ public final class ImportResource {
             InputFile.Progress progress) {
         if (body.graph().isPresent()
                 || !(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
+                || body.schema().isPresent()
+                || body.sync().orElse(false)
+                || !body.nulls().orElse(List.of()).isEmpty()
+                || body.decimalMark().isPresent()
                 || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
                 || body.missing().equals(Optional.of(Import.MissingNode.SKIP))) {
             throw Call.invalid(
@@ -233,6 +248,8 @@ public final class ImportResource {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
+                List.of(),
                 QUERIES,
                 Map.of(),
                 Optional.of(graph));
@@ -246,6 +263,7 @@ public final class ImportResource {
         ResourceAccount account = ResourceAccount.current();
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         choices.forEach(ImportResource::checkArchive);
+        String branch = Parameters.branch(body.on());
         var options =
                 new ImportOptions(
                         body.repeated()
@@ -256,15 +274,19 @@ public final class ImportResource {
                                 .map(Enum::name)
                                 .map(MissingNodes::valueOf)
                                 .orElse(MissingNodes.CREATE),
-                        false,
+                        body.sync().orElse(false),
                         Optional.empty());
 
         Proposal proposal =
                 folder.propose(
                         path -> {
-                            String name = String.valueOf(path.getFileName());
+                            String name = folder.nameOf(path);
                             InputFile file =
-                                    input(path, Optional.ofNullable(choices.get(name)), progress);
+                                    input(
+                                            path,
+                                            Optional.ofNullable(choices.get(name)),
+                                            body,
+                                            progress);
                             return folder.archiveOf(name)
                                     .map(choices::get)
                                     .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
@@ -272,17 +294,22 @@ public final class ImportResource {
                                     .orElse(file);
                         },
                         options,
+                        body.schema().map(text -> Schemas.parse("schema", text)),
                         body.graph()
                                 .map(graph ->
                                         export ->
-                                                account.offCpu(
-                                                        () -> export(principal, graph, export))));
+                                                account.offCpu(() ->
+                                                        export(principal, graph, branch, export))));
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
-        proposal.inputs().forEach(file -> samples.put(file.name(), file.first(SAMPLE)));
+        proposal.inputs().stream()
+                .limit(SAMPLED_FILES_MAX)
+                .forEach(file -> samples.put(file.name(), file.first(SAMPLE)));
         return new ImportProposal(
                 Schemas.print(proposal.schema()),
                 proposal.tables(),
                 proposal.problems(),
+                proposal.losses(),
+                proposal.positionalTypes(),
                 proposal.unused(),
                 proposal.queries(),
                 samples,
@@ -300,7 +327,10 @@ public final class ImportResource {
     }
 
     private static InputFile input(
-            Path path, Optional<FileChoice> choice, InputFile.Progress progress) {
+            Path path,
+            Optional<FileChoice> choice,
+            ImportChoices all,
+            InputFile.Progress progress) {
         Map<String, String> targets = new HashMap<>();
         Set<String> leftOut = new HashSet<>();
         Map<String, String> types = new HashMap<>();
@@ -331,8 +361,8 @@ public final class ImportResource {
                 path,
                 targets,
                 leftOut,
-                Set.of(),
-                Optional.empty(),
+                Set.copyOf(all.nulls().orElse(List.of())),
+                all.decimalMark().map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
                 table.withReferences(references),
                 dialect(choice),
                 progress);
@@ -343,17 +373,17 @@ public final class ImportResource {
                 choice.flatMap(FileChoice::encoding).map(InputFile.Dialect::charset),
                 choice.flatMap(FileChoice::separator).map(InputFile.Dialect::separatorOf),
                 choice.flatMap(FileChoice::header),
-                List.of(),
+                choice.flatMap(FileChoice::names).orElse(List.of()),
                 choice.flatMap(FileChoice::dayFirst),
                 choice.flatMap(FileChoice::skipBadRows).orElse(false));
     }
 
     /** Writes the rows of a graph to a file. Returns its schema. */
-    private Schema export(Principal principal, String graph, Path file) {
+    private Schema export(Principal principal, String graph, String branch, Path file) {
         try (var writer =
                 new RowWriter(new BufferedOutputStream(Files.newOutputStream(file)), "export")) {
             // The import changes the head, whatever is released.
-            var head = core.rows().pin(principal, graph, ViewAddress.MAIN, false);
+            var head = core.rows().pin(principal, graph, new ViewAddress.Head(branch), false);
             core.rows().export(principal, graph, head, writer);
             try (var view =
                     core.authorizer()
@@ -388,17 +418,30 @@ public final class ImportResource {
                                     folder,
                                     new ImportLoad.Request(
                                             body.graph(),
-                                            prefix + "import-" + shortId(),
+                                            body.on().isPresent()
+                                                    ? Parameters.branch(body.on())
+                                                    : prefix + "import-" + shortId(),
                                             body.message().orElse("Import files"),
                                             (rows, _) -> {
                                                 if (rows % ROWS_PER_REPORT == 0) {
                                                     progress.read("rows", rows, 0);
                                                 }
                                             }));
-                    ImportLoad.Loaded loaded =
-                            body.create().orElse(false) ? load.create() : load.update();
+                    ImportLoad.Loaded loaded = run(load, body);
                     return new LoadedImport(loaded.written(), loaded.review());
                 });
+    }
+
+    private static ImportLoad.Loaded run(ImportLoad load, LoadImport body) {
+        boolean creates = body.create().orElse(false);
+        boolean previews = body.preview().orElse(false);
+        if (body.on().isPresent() ? creates : previews) {
+            throw Call.invalid("'preview' needs the branch in 'on', and 'create' cannot have one");
+        }
+        if (body.on().isPresent()) {
+            return previews ? load.preview() : load.commit();
+        }
+        return creates ? load.create() : load.update();
     }
 
     /** Random characters, for the name of a branch that people read. */

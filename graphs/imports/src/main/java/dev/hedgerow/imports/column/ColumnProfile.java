@@ -1,7 +1,9 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,14 @@ public final class ColumnProfile {
                     "ssn",
                     "vat");
 
+    private static final String NULL_WORD_INITIALS =
+            NULL_WORDS.stream()
+                    .filter(word -> !word.isEmpty())
+                    .map(word -> word.substring(0, 1))
+                    .collect(Collectors.joining());
+    private static final int NULL_WORD_BYTES_MAX =
+            NULL_WORDS.stream().mapToInt(String::length).max().orElse(0);
+
     private static final int KEY_CHARACTERS_MAX = 256;
     private static final int SHORT_MAX = 12;
 
@@ -77,7 +88,7 @@ public final class ColumnProfile {
 
     private static final int REPEATS_FREE = 5;
     private static final int FEW = 60;
-    private static final int PROFILE_BYTES = 1_024;
+    private static final int PROFILE_BYTES = 1_024 + Spellings.COUNT / 4;
 
     private final String name;
     private final Set<ValueFormat> formats = EnumSet.allOf(ValueFormat.class);
@@ -86,6 +97,10 @@ public final class ColumnProfile {
     private final Map<ValueFormat, Integer> scales = new EnumMap<>(ValueFormat.class);
     private final AmountProfile amounts = new AmountProfile();
     private final ShapeProfile shapes = new ShapeProfile();
+
+    /** Two bits for each of the {@link Spellings}: whether a file without and with types had it. */
+    private final BitSet spellings = new BitSet();
+
     private Optional<LongSet> distinct = Optional.of(new LongSet());
     private long values;
     private long repeated;
@@ -113,6 +128,43 @@ public final class ColumnProfile {
         return name;
     }
 
+    /**
+     * Adds the values of the next rows.
+     *
+     * @param isTyped whether their file tells strings from numbers and nulls
+     */
+    public void add(ValueVector cells, boolean isTyped) {
+        for (int row = 0; row < cells.size(); row++) {
+            if (cells.isNull(row)) {
+                continue;
+            }
+            if (isKnown(Spellings.of(cells, row), isTyped)) {
+                values++;
+                if (distinct.isPresent()) {
+                    addDistinct(distinct.get(), cells, row);
+                }
+            } else if (isTyped) {
+                addTyped(cells.raw(row));
+            } else {
+                add(cells.raw(row));
+            }
+        }
+    }
+
+    /** Whether a cell cannot change the formats, because an earlier one had its spelling. */
+    private boolean isKnown(int spelling, boolean isTyped) {
+        if (spelling == Spellings.UNKNOWN
+                || (spelling == Spellings.OTHER_TEXT && (formats.size() > 1 || shapes.hasAny()))) {
+            return false;
+        }
+        int bit = 2 * spelling + (isTyped ? 1 : 0);
+        if (spellings.get(bit)) {
+            return true;
+        }
+        spellings.set(bit);
+        return false;
+    }
+
     /** Adds the value of the next row. */
     public void add(@Nullable Object cell) {
         NonFinite.first(cell)
@@ -136,7 +188,7 @@ public final class ColumnProfile {
     }
 
     /** Adds the value of the next row of a file that tells strings from numbers and nulls. */
-    public void addTyped(@Nullable Object cell) {
+    void addTyped(@Nullable Object cell) {
         add(cell);
         if (cell instanceof String) {
             hasStrings = true;
@@ -144,7 +196,7 @@ public final class ColumnProfile {
         }
     }
 
-    /** Whether {@link #addTyped} got a string. */
+    /** Whether a file that tells strings from numbers had a string. */
     public boolean hasStrings() {
         return hasStrings;
     }
@@ -189,24 +241,35 @@ public final class ColumnProfile {
         return parsed != null;
     }
 
+    private void addDistinct(LongSet set, ValueVector cells, int row) {
+        if (cells.kind(row) == ValueVector.Kind.TEXT
+                && cells.textTo(row) - cells.textFrom(row) > KEY_CHARACTERS_MAX) {
+            addDistinct(set, Cells.value(cells, row));
+        } else {
+            addHash(set, Cells.looseHash(cells, row));
+        }
+    }
+
     private void addDistinct(LongSet set, Object value) {
         if (value.toString().length() > KEY_CHARACTERS_MAX) {
             set.discard();
             distinct = Optional.empty();
-        } else if (!set.add(hash(value))) {
-            repeated++;
-            if (repeated > REPEATS_FREE + set.size() / VALUES_PER_REPEAT) {
-                hasFewValues = set.size() < FEW;
-                set.discard();
-                distinct = Optional.empty();
-            }
+        } else {
+            addHash(set, Cells.looseHash(value));
         }
     }
 
-    /** The hash of a value before its column's format is known: {@code 17.0} is {@code 17}. */
-    public static long hash(Object value) {
-        String text = value.toString().strip();
-        return Hash.of(text.endsWith(".0") ? text.substring(0, text.length() - 2) : text);
+    private void addHash(LongSet set, long hash) {
+        if (!set.add(hash) && ++repeated > REPEATS_FREE + set.size() / VALUES_PER_REPEAT) {
+            hasFewValues = set.size() < FEW;
+            set.discard();
+            distinct = Optional.empty();
+        }
+    }
+
+    /** Whether a null word has this first byte, and at least this length. */
+    static boolean canBeNullWord(byte first, int bytes) {
+        return bytes <= NULL_WORD_BYTES_MAX && NULL_WORD_INITIALS.indexOf(first) >= 0;
     }
 
     /** Whether the value is a word that means null where a text is not expected. */

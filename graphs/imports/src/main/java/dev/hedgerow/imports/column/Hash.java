@@ -6,8 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * 64-bit hashes of values. Two different values among five million have the same hash with a
- * probability below one in a million.
+ * 64-bit hashes of objects. Two of n different values have the same hash with a probability of
+ * n²/2⁶⁵, which is below 1 in 10,000 for 50 million. These hashes are independent of those of
+ * {@link Cells}, so one can confirm the other.
  */
 public final class Hash {
     private static final long FIRST = 0x9E3779B97F4A7C15L;
@@ -28,6 +29,7 @@ public final class Hash {
         return switch (value) {
             case null -> 0;
             case String text -> of(text);
+            case Long number -> ofValue(BigDecimal.valueOf(number));
             case BigDecimal number -> ~of(number.stripTrailingZeros().toString());
             case List<?> list -> {
                 long hash = FIRST;
@@ -54,7 +56,7 @@ public final class Hash {
     }
 
     /** The finalizer of MurmurHash3, which changes half of the bits for each changed bit. */
-    private static long mixed(long bits) {
+    static long mixed(long bits) {
         long hash = (bits ^ (bits >>> 33)) * 0xFF51AFD7ED558CCDL;
         hash = (hash ^ (hash >>> 33)) * 0xC4CEB9FE1A85EC53L;
         return hash ^ (hash >>> 33);

@@ -9,10 +9,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 public final class ImportResources {
     private ImportResources() {}
 
-    /**
-     * Without a current account, as in the command line, each call gives a new one of a quarter of
-     * the heap.
-     */
+    /** Without a current account, each call gives a new one of a quarter of the heap. */
     public static ResourceAccount account() {
         ResourceAccount current = ResourceAccount.current();
         return current.equals(ResourceAccount.UNLIMITED)

@@ -2,59 +2,56 @@ package dev.hedgerow.imports.column;
 
 import java.util.OptionalLong;
 
-/** A map from 64-bit hashes to numbers without objects: 24 to 48 bytes for each. */
+/**
+ * A map from 64-bit hashes to numbers without objects: 24 to 48 bytes for each, in {@link Slots}.
+ */
 public final class LongMap {
     private static final int FIRST_SLOTS = 1 << 8;
 
-    private long[] keys = new long[FIRST_SLOTS];
-    private long[] values = new long[FIRST_SLOTS];
-    private int size;
+    private Slots keys = new Slots(FIRST_SLOTS);
+    private Slots values = new Slots(FIRST_SLOTS);
+    private long size;
 
     /** Sets the number of a hash, and returns the one before. */
     public OptionalLong put(long hash, long value) {
         long key = hash == 0 ? 1 : hash;
-        int slot = slot(keys, key);
-        if (keys[slot] == key) {
-            var before = OptionalLong.of(values[slot]);
-            values[slot] = value;
-            return before;
-        }
-        keys[slot] = key;
-        values[slot] = value;
-        size++;
-        if (size * 3L > keys.length * 2L) {
+        long slot = keys.find(key);
+        OptionalLong before =
+                keys.get(slot) == key ? OptionalLong.of(values.get(slot)) : OptionalLong.empty();
+        keys.set(slot, key);
+        values.set(slot, value);
+        if (before.isEmpty() && ++size * 3 > keys.length() * 2) {
             grow();
         }
-        return OptionalLong.empty();
+        return before;
     }
 
     /** The number of a hash. */
     public OptionalLong get(long hash) {
         long key = hash == 0 ? 1 : hash;
-        int slot = slot(keys, key);
-        return keys[slot] == key ? OptionalLong.of(values[slot]) : OptionalLong.empty();
-    }
-
-    private static int slot(long[] keys, long key) {
-        int slot = (int) key & (keys.length - 1);
-        while (keys[slot] != 0 && keys[slot] != key) {
-            slot = (slot + 1) & (keys.length - 1);
-        }
-        return slot;
+        long slot = keys.find(key);
+        return keys.get(slot) == key ? OptionalLong.of(values.get(slot)) : OptionalLong.empty();
     }
 
     private void grow() {
-        ImportResources.account().reserve(2L * Long.BYTES * keys.length);
-        long[] moreKeys = new long[keys.length * 2];
-        long[] moreValues = new long[keys.length * 2];
-        for (int i = 0; i < keys.length; i++) {
-            if (keys[i] != 0) {
-                int slot = slot(moreKeys, keys[i]);
-                moreKeys[slot] = keys[i];
-                moreValues[slot] = values[i];
+        var moreKeys = new Slots(keys.length() * 2);
+        var moreValues = new Slots(keys.length() * 2);
+        for (long i = 0; i < keys.length(); i++) {
+            long key = keys.get(i);
+            if (key != 0) {
+                long slot = moreKeys.find(key);
+                moreKeys.set(slot, key);
+                moreValues.set(slot, values.get(i));
             }
         }
+        discard();
         keys = moreKeys;
         values = moreValues;
+    }
+
+    /** Frees the memory. The map must not be used afterwards. */
+    public void discard() {
+        keys.discard();
+        values.discard();
     }
 }

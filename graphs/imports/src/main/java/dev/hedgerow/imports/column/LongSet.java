@@ -1,14 +1,23 @@
 package dev.hedgerow.imports.column;
 
-import java.util.Arrays;
-
-/** A set of 64-bit hashes without objects: 8 to 24 bytes for each. */
+/** A set of 64-bit hashes without objects: 12 to 24 bytes for each, in {@link Slots}. */
 public final class LongSet {
     private static final int FIRST_SLOTS = 1 << 8;
 
-    private long[] slots = allocate(FIRST_SLOTS);
+    private Slots slots;
     private boolean hasZero;
-    private int size;
+    private long size;
+
+    public LongSet() {
+        this(0);
+    }
+
+    /**
+     * @param expected the number of hashes that it holds without growing
+     */
+    public LongSet(long expected) {
+        slots = new Slots(Math.max(FIRST_SLOTS, 2 * Long.highestOneBit(expected + expected / 2)));
+    }
 
     /** Adds a hash; false if the set has it. */
     public boolean add(long hash) {
@@ -17,48 +26,39 @@ public final class LongSet {
             hasZero = true;
             return added;
         }
-        int slot = slot(slots, hash);
-        if (slots[slot] == hash) {
+        long slot = slots.find(hash);
+        if (slots.get(slot) == hash) {
             return false;
         }
-        slots[slot] = hash;
-        size++;
-        if (size * 3L > slots.length * 2L) {
+        slots.set(slot, hash);
+        if (++size * 3 > slots.length() * 2) {
             grow();
         }
         return true;
     }
 
     public boolean contains(long hash) {
-        return hash == 0 ? hasZero : slots[slot(slots, hash)] == hash;
+        return hash == 0 ? hasZero : slots.get(slots.find(hash)) == hash;
     }
 
-    public int size() {
+    public long size() {
         return size + (hasZero ? 1 : 0);
     }
 
-    private static int slot(long[] slots, long hash) {
-        int slot = (int) hash & (slots.length - 1);
-        while (slots[slot] != 0 && slots[slot] != hash) {
-            slot = (slot + 1) & (slots.length - 1);
-        }
-        return slot;
-    }
-
     private void grow() {
-        long[] more = allocate(slots.length * 2);
-        Arrays.stream(slots).filter(hash -> hash != 0).forEach(h -> more[slot(more, h)] = h);
-        discard();
+        var more = new Slots(slots.length() * 2);
+        for (long slot = 0; slot < slots.length(); slot++) {
+            long hash = slots.get(slot);
+            if (hash != 0) {
+                more.set(more.find(hash), hash);
+            }
+        }
+        slots.discard();
         slots = more;
     }
 
-    private static long[] allocate(int slots) {
-        ImportResources.account().reserve((long) Long.BYTES * slots);
-        return new long[slots];
-    }
-
-    /** Releases the memory of a set that is no longer used. */
+    /** Frees the memory. The set must not be used afterwards. */
     public void discard() {
-        ImportResources.account().release((long) Long.BYTES * slots.length);
+        slots.discard();
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.files.Utf8Literals;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -9,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +26,10 @@ final class Moments {
     private static final Pattern SPREADSHEET =
             Pattern.compile("([0-9./]{8,10}) ([0-9]{1,2})(:[0-9]{2}(?::[0-9]{2})?)(?: ?([AP])M)?");
     private static final int TIME_LENGTH = "2026-01-31 12:00".length();
+    private static final int TIME_BYTES_MAX = "2026-01-31T12:00:00.000000+02:00".length();
+    private static final long FIRST_DAY = LocalDate.of(1, 1, 1).toEpochDay();
+    private static final long LAST_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
+    private static final long MICROS_PER_DAY = 86_400_000_000L;
     private static final int NANOS_PER_MICRO = 1000;
 
     private static final DateTimeFormatter LOCAL =
@@ -109,5 +115,31 @@ final class Moments {
                             + (parts.group(4).equals("P") ? 12 : 0);
         }
         return time(date + (hour < 10 ? "T0" : "T") + hour + parts.group(3));
+    }
+
+    /** The days since 1970 of the years 1 to 9999. */
+    static boolean isDay(long day) {
+        return day >= FIRST_DAY && day <= LAST_DAY;
+    }
+
+    /** The same for microseconds. */
+    static boolean isInstant(long micros) {
+        return isDay(Math.floorDiv(micros, MICROS_PER_DAY));
+    }
+
+    /** Like {@link Utf8Literals#epochMicros}, also without an offset. */
+    static long micros(byte[] text, int from, int to) {
+        if (to - from <= TIME_LENGTH
+                || to - from > TIME_BYTES_MAX
+                || text[from + "2026".length()] != '-') {
+            return Utf8Literals.NONE;
+        }
+        long micros = Utf8Literals.epochMicros(text, from, to);
+        if (micros != Utf8Literals.NONE) {
+            return micros;
+        }
+        byte[] utc = Arrays.copyOfRange(text, from, to + 1);
+        utc[to - from] = 'Z';
+        return Utf8Literals.epochMicros(utc, 0, utc.length);
     }
 }

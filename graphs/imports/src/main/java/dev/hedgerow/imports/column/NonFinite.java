@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.files.RealList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ public final class NonFinite {
     public static Optional<Double> first(@Nullable Object value) {
         return switch (value) {
             case Double number when !Double.isFinite(number) -> Optional.of(number);
+            case RealList reals when reals.isFinite() -> Optional.empty();
             case Map<?, ?> map -> first(map.values());
             case Collection<?> values ->
                     values.stream().flatMap(each -> first(each).stream()).findFirst();

@@ -1,6 +1,7 @@
 package dev.hedgerow.imports.column;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RealList;
 import dev.hedgerow.schema.ValueType;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,15 +41,29 @@ public final class ShapeProfile {
         if (list != null) {
             shortest = Math.min(shortest, list.size());
             longest = Math.max(longest, list.size());
-            for (Object each : list) {
-                areIntegers = areIntegers && INTEGER.matcher(each.toString()).matches();
-                areNumbers &= each instanceof Number;
-                areFloats =
-                        areFloats
-                                && each instanceof Number number
-                                && (float) number.doubleValue() == number.doubleValue();
-            }
+            addElements(list);
         }
+    }
+
+    private void addElements(List<?> list) {
+        if (list instanceof RealList reals) {
+            areIntegers &= reals.isEmpty();
+            areFloats = areFloats && reals.fitsFloats();
+            return;
+        }
+        for (Object each : list) {
+            areIntegers = areIntegers && INTEGER.matcher(each.toString()).matches();
+            areNumbers &= each instanceof Number;
+            areFloats =
+                    areFloats
+                            && each instanceof Number number
+                            && (float) number.doubleValue() == number.doubleValue();
+        }
+    }
+
+    /** Whether all values so far have one of the shapes. */
+    boolean hasAny() {
+        return areUuids || areJson || areLists;
     }
 
     /** Only in lower case, because a {@code Uuid} would not print capitals again. */
@@ -61,7 +76,10 @@ public final class ShapeProfile {
      */
     public static @Nullable List<?> elements(@Nullable Object cell) {
         if (cell instanceof List<?> list) {
-            return list.stream().allMatch(each -> each instanceof String || each instanceof Number)
+            return list instanceof RealList
+                            || list.stream()
+                                    .allMatch(each ->
+                                            each instanceof String || each instanceof Number)
                     ? list
                     : null;
         }

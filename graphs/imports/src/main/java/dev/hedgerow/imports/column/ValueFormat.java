@@ -140,13 +140,16 @@ public enum ValueFormat {
 
     private static boolean isNumber(String text) {
         char last = text.isEmpty() ? ' ' : text.charAt(text.length() - 1);
-        boolean digits =
-                text.chars()
-                        .takeWhile(c -> c != 'e' && c != 'E')
-                        .anyMatch(c -> c >= '0' && c <= '9');
-        return (last == '.' || (last >= '0' && last <= '9'))
-                && digits
+        int first =
+                text.startsWith("-.") ? 2 : text.startsWith("-") || text.startsWith(".") ? 1 : 0;
+        return (last == '.' || isDigit(last))
+                && first < text.length()
+                && isDigit(text.charAt(first))
                 && NUMBER.matcher(text).matches();
+    }
+
+    private static boolean isDigit(char character) {
+        return character >= '0' && character <= '9';
     }
 
     /** Also {@code 17.0}, which programs write for a whole number in a column with nulls. */

@@ -3,6 +3,8 @@ package dev.hedgerow.imports.format;
 import dev.hedgerow.files.Compression;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.InputFile.Dialect;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.kernel.Violation;
@@ -37,9 +39,11 @@ public final class BadRows {
     }
 
     /** Takes every row of the file, in order. */
-    public void add(Row row, boolean isBroken) {
+    public void add(RowSource.Part row, boolean isBroken) {
         if (!entries.isEmpty() && entries.getLast().end() == Long.MAX_VALUE) {
-            entries.add(new Entry(entries.removeLast().row(), row.place().line()));
+            long line =
+                    row instanceof RowBatch batch ? batch.lines()[0] : ((Row) row).place().line();
+            entries.add(new Entry(entries.removeLast().row(), line));
         }
         hasValidRow |= !(row instanceof Row.BadRow);
         if (row instanceof Row.BadRow bad) {

@@ -90,8 +90,7 @@ public enum FileFormat {
 
     /** Opens a file of this format. The caller closes the source. */
     public RowSource open(Path path, Set<String> nulls, Dialect dialect) {
-        OptionalLong size =
-                isPacked(path) ? OptionalLong.empty() : OptionalLong.of(path.toFile().length());
+        OptionalLong size = size(path);
         return switch (this) {
             case PARQUET -> Parquet.open(path, ImportResources.account());
             case JSON_LINES -> JsonObjects.of(Compression.open(path), path.toString(), size);
@@ -185,6 +184,11 @@ public enum FileFormat {
                         || above.stream().allMatch(PERIOD.asMatchPredicate())
                 ? FirstLine.UNCLEAR
                 : FirstLine.ROW;
+    }
+
+    /** The size of a file's content; empty if it is packed. */
+    public static OptionalLong size(Path path) {
+        return isPacked(path) ? OptionalLong.empty() : OptionalLong.of(path.toFile().length());
     }
 
     private static boolean isPacked(Path path) {

@@ -320,6 +320,7 @@ class OpenapiLiveTest {
             var friend = Map.of("edge", "KNOWS");
             var choices = Map.of("people.csv", Map.of("columns", Map.of("friend", friend)));
             recorded("proposeImport", server.post(path + "/proposal", Map.of("files", choices)));
+            recorded("skippedImportRows", server.get(path + "/skipped"));
             var load = Map.of("graph", "imported", "create", true);
             recorded("loadImport", server.post(path + "/load", load));
             recorded("endImport", server.delete(path));

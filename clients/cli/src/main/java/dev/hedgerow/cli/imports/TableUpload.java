@@ -1,0 +1,156 @@
+package dev.hedgerow.cli.imports;
+
+import dev.hedgerow.api.Import;
+import dev.hedgerow.api.Import.ColumnChoice;
+import dev.hedgerow.api.Import.FileChoice;
+import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.client.GraphImport;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.InputFile.TableColumn;
+import dev.hedgerow.imports.RowProblem;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The tables of an import on the node. They are sent as they are, with the options of the command
+ * as choices.
+ */
+final class TableUpload implements AutoCloseable {
+    private final ImportContext context;
+    private final GraphImport upload;
+
+    TableUpload(ImportContext context) {
+        this.context = context;
+        var files = new ArrayList<GraphImport.Upload>();
+        // files of different directories can have one name, so each gets a number
+        for (InputFile file : context.files()) {
+            files.add(
+                    new GraphImport.Upload(
+                            file.path(),
+                            Integer.toString(files.size()),
+                            Optional.of(file.path().toString().replace(File.separatorChar, '/'))));
+        }
+        upload = context.begin(files);
+    }
+
+    /**
+     * Sends the files, and writes nothing.
+     *
+     * @param exists whether the graph does
+     * @param edited the schema to use
+     */
+    TableProposal propose(boolean exists, Optional<Schema> edited) {
+        List<InputFile> files = context.files();
+        var choices = new HashMap<String, FileChoice>();
+        files.forEach(file -> choices.put(Integer.toString(choices.size()), choice(file)));
+        ImportContext.Rules rules = context.rules();
+        var chosen =
+                new Import.ImportChoices(
+                        Optional.of(context.address().graph()).filter(_ -> exists),
+                        Optional.of(choices),
+                        Optional.of(Import.RepeatedKey.valueOf(rules.repeated().name())),
+                        Optional.of(Import.MissingNode.valueOf(rules.missing().name())),
+                        Optional.of(context.address().branch()).filter(_ -> exists),
+                        edited.map(Schemas::print),
+                        Optional.of(exists && rules.sync()),
+                        Optional.of(List.copyOf(files.getFirst().nulls())),
+                        files.getFirst()
+                                .decimalMark()
+                                .map(mark ->
+                                        mark == ','
+                                                ? Import.DecimalMark.COMMA
+                                                : Import.DecimalMark.POINT),
+                        Optional.of(files.size()));
+        try {
+            return upload.propose(chosen, TableProposal.class);
+        } finally {
+            context.progressBar().close();
+        }
+    }
+
+    private static FileChoice choice(InputFile file) {
+        var names = new HashMap<String, String>();
+        file.targets().forEach((property, column) -> names.put(column, property));
+        Map<String, TableColumn> references = file.choice().references();
+        var columns = new HashMap<String, ColumnChoice>();
+        Stream.of(names.keySet(), file.leftOut(), references.keySet())
+                .flatMap(Set::stream)
+                .forEach(column ->
+                        columns.put(
+                                column,
+                                new ColumnChoice(
+                                        Optional.ofNullable(names.get(column)),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.ofNullable(references.get(column))
+                                                .map(target ->
+                                                        target.table()
+                                                                + target.column()
+                                                                        .map("."::concat)
+                                                                        .orElse("")),
+                                        Optional.of(file.leftOut().contains(column)))));
+        InputFile.Dialect dialect = file.dialect();
+        return new FileChoice(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(columns).filter(_ -> !columns.isEmpty()).map(Map::copyOf),
+                dialect.encoding().map(Charset::name),
+                dialect.separator().map(String::valueOf),
+                dialect.header(),
+                dialect.dayFirst(),
+                Optional.of(dialect.skipBadRows()),
+                Optional.of(dialect.columns()));
+    }
+
+    /**
+     * Writes the skipped rows beside the schema file. Its name does not end with .csv, so that no
+     * later import takes it.
+     */
+    void keepRejected(TableProposal proposal) throws IOException {
+        Path file = Path.of(context.address().graph().replace('/', '-') + ".rejected");
+        if (proposal.problems().stream().anyMatch(each -> each.kind() == RowProblem.Kind.BAD_ROW)) {
+            try (InputStream rows = upload.skipped()) {
+                Files.copy(rows, file, StandardCopyOption.REPLACE_EXISTING);
+            }
+            context.session()
+                    .terminal()
+                    .err()
+                    .println("The rows that cannot be read are in " + file);
+        }
+    }
+
+    /** Loads the rows of the proposal into a branch, or shows what would change. */
+    WriteResult load(String branch, boolean preview) {
+        try {
+            return upload.load(
+                    new Import.LoadImport(
+                            context.address().graph(),
+                            Optional.empty(),
+                            Optional.of(context.message()),
+                            Optional.of(branch),
+                            Optional.of(preview)));
+        } finally {
+            context.progressBar().close();
+        }
+    }
+
+    @Override
+    public void close() {
+        upload.close();
+    }
+}

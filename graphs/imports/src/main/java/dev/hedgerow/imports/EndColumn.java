@@ -1,0 +1,216 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.imports.TableLayout.End;
+import dev.hedgerow.imports.column.Cells;
+import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.LongMap;
+import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.imports.column.TextMap;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.ValueType;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column whose values name nodes: it converts them to keys, and counts those that have a node.
+ */
+final class EndColumn {
+    private final TableLayout layout;
+    private final End end;
+    private final CellValue values;
+    private final Targets targets;
+    private final RowProblems problems;
+
+    /** For references by another property than the key: the keys by the hashes of its values. */
+    private final TextMap lookup = new TextMap();
+
+    private RowProblems.@Nullable Entry missing;
+    private long rows;
+    private long matches;
+
+    /**
+     * The nodes of a type, by the hashes of their keys.
+     *
+     * @param known those of the files and of the graph
+     * @param creates whether a reference to another node creates it
+     */
+    record Targets(LongSet known, LongSet created, boolean creates) {}
+
+    EndColumn(TableLayout layout, End end, Targets targets, RowProblems problems) {
+        this.layout = layout;
+        this.end = end;
+        this.values = new CellValue(end.property(), end.column(), true);
+        this.targets = targets;
+        this.problems = problems;
+    }
+
+    End end() {
+        return end;
+    }
+
+    CellValue values() {
+        return values;
+    }
+
+    /**
+     * Reads the values by which the column finds its nodes, unless these are keys. The files
+     * override the graph.
+     */
+    void readLookup(List<TableLayout> layouts, Optional<CurrentGraph> current) {
+        if (end.by().isEmpty()) {
+            return;
+        }
+        var newest = new LongMap();
+        readNodes(
+                layouts,
+                current,
+                (key, value) -> {
+                    var _ = newest.put(Cells.hash(key), Cells.hash(value));
+                });
+        readNodes(
+                layouts,
+                current,
+                (key, value) -> {
+                    long hash = Cells.hash(value);
+                    if (newest.get(Cells.hash(key)).orElseThrow() != hash) {
+                        return;
+                    }
+                    Optional<String> other = lookup.get(hash);
+                    if (other.isEmpty()) {
+                        lookup.put(hash, key);
+                    } else if (!other.get().equals(key)) {
+                        throw HedgerowException.of(
+                                Failure.ROWS_INVALID,
+                                "The column '%s' refers to %s by %s, but several nodes have '%.100s': make these values unique"
+                                        .formatted(
+                                                end.column().name(),
+                                                end.target().name(),
+                                                end.property().name(),
+                                                value));
+                    }
+                });
+        newest.discard();
+    }
+
+    /** Passes the key and the value of each node that has both. */
+    private void readNodes(
+            List<TableLayout> layouts,
+            Optional<CurrentGraph> current,
+            BiConsumer<String, String> consumer) {
+        Property key = end.target().key().getFirst();
+        Property by = end.property();
+        BiConsumer<@Nullable Object, @Nullable Object> add =
+                (id, value) -> {
+                    if (id != null && value != null) {
+                        consumer.accept(id.toString(), value.toString().strip());
+                    }
+                };
+        current.ifPresent(graph ->
+                graph.read(row -> {
+                    if (row instanceof Row.NodeRow node
+                            && node.type().equals(end.target().name())) {
+                        add.accept(node.values().get(key.name()), node.values().get(by.name()));
+                    }
+                }));
+        for (TableLayout other : layouts) {
+            ColumnProfile ids = other.properties().get(key);
+            ColumnProfile column = other.properties().get(by);
+            if (other.type().equals(end.target()) && ids != null && column != null) {
+                var keys = new CellValue(key, ids, true);
+                var names = new CellValue(by, column, true);
+                other.table()
+                        .read(
+                                ReferenceSearch.STEP,
+                                List.of(ids.name(), column.name()),
+                                batch -> {
+                                    ValueVector first = keys.values(keys.cells(batch));
+                                    ValueVector second = names.values(names.cells(batch));
+                                    for (int row = 0; row < batch.size(); row++) {
+                                        add.accept(first.raw(row), second.raw(row));
+                                    }
+                                });
+            }
+        }
+    }
+
+    /** The keys of the nodes that cells name; null where a cell cannot name one. */
+    ValueVector keys(ValueVector cells) {
+        ValueVector converted = values.values(cells);
+        if (end.by().isEmpty()) {
+            return converted;
+        }
+        boolean isInteger = end.target().key().getFirst().type() == ValueType.Scalar.I64;
+        var keys = new ValueVector(cells.name());
+        for (int row = 0; row < cells.size(); row++) {
+            Optional<String> key =
+                    converted.isNull(row)
+                            ? Optional.empty()
+                            : lookup.get(Cells.hash(converted, row));
+            keys.add(key.<Object>map(text -> isInteger ? Long.valueOf(text) : text).orElse(null));
+        }
+        return keys;
+    }
+
+    /** Whether a node has the key, or was created for an earlier row. */
+    boolean hasNode(ValueVector keys, int row) {
+        if (keys.isNull(row)) {
+            return false;
+        }
+        long hash = Cells.hash(keys, row);
+        return targets.known().contains(hash) || targets.created().contains(hash);
+    }
+
+    /** Counts a cell that is no key. */
+    void addInvalid(Object cell) {
+        rows++;
+        problems.of(RowProblem.Kind.NO_NODE, layout, end.column().name(), end.target().name())
+                .add(() -> cell);
+    }
+
+    /**
+     * Counts a reference, and returns whether its node exists or is created.
+     *
+     * @param created gets the row if it is the first to need a new node
+     */
+    boolean resolve(ValueVector keys, int row, BitSet created) {
+        rows++;
+        long hash = Cells.hash(keys, row);
+        if (targets.known().contains(hash)) {
+            matches++;
+            return true;
+        }
+        if (missing == null) {
+            missing =
+                    problems.of(
+                            targets.creates()
+                                    ? RowProblem.Kind.CREATED_NODE
+                                    : RowProblem.Kind.NO_NODE,
+                            layout,
+                            end.column().name(),
+                            end.target().name());
+        }
+        missing.add(() -> Cells.value(keys, row));
+        if (targets.creates()) {
+            missing.addCreated(hash);
+            created.set(row, targets.created().add(hash));
+        }
+        return targets.creates();
+    }
+
+    /** The numbers so far. */
+    ProposedTable.Reference reference() {
+        return new ProposedTable.Reference(
+                end.column().name(),
+                end.edge().name(),
+                end.target().name() + end.by().map(by -> "." + by.name()).orElse(""),
+                rows,
+                matches);
+    }
+}

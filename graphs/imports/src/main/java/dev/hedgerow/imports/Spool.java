@@ -1,0 +1,137 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.imports.batch.BatchReader;
+import dev.hedgerow.imports.batch.BatchWriter;
+import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.imports.format.BadRows;
+import dev.hedgerow.imports.format.FileFormat;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The valid rows of a file as column batches on the disk. The file itself is parsed only once; each
+ * later pass reads the columns that it needs.
+ *
+ * @param all counts the rows of all files of the import
+ */
+record Spool(InputFile file, Path path, Spool.Totals all) {
+
+    /** The size of the import, and the progress of the current pass over it. */
+    static final class Totals {
+        private final long expectedBytes;
+        private long rows;
+        private long bytes;
+        private String step = "";
+        private long rowsOfStep;
+
+        Totals(List<InputFile> files) {
+            List<OptionalLong> sizes =
+                    files.stream().map(file -> FileFormat.size(file.path())).toList();
+            expectedBytes =
+                    sizes.contains(OptionalLong.empty())
+                            ? 0
+                            : sizes.stream().mapToLong(OptionalLong::orElseThrow).sum();
+        }
+
+        /** Adds a file that has been read. */
+        void add(long moreRows, long moreBytes) {
+            rows += moreRows;
+            bytes += moreBytes;
+        }
+
+        private void advance(String name, InputFile file, int more) {
+            long before = name.equals(step) ? rowsOfStep : 0;
+            step = name;
+            // a search can pass over a table several times
+            rowsOfStep = Math.min(rows, before + more);
+            file.progress()
+                    .at(name, rowsOfStep, (long) ((double) bytes * rowsOfStep / rows), bytes);
+        }
+    }
+
+    /** Reads a file, without the columns that are left out. */
+    static Spool of(InputFile file, Path path, BadRows bad, Totals all) {
+        long[] rows = {0};
+        try (BatchWriter writer = ConvertedBytes.batches(path, file.name())) {
+            long bytes =
+                    file.scan(
+                            (part, isBroken) -> {
+                                ConvertedBytes.check();
+                                bad.add(part, isBroken);
+                                if (part instanceof RowBatch batch) {
+                                    rows[0] += batch.size();
+                                    writer.write(
+                                            new RowBatch(
+                                                    batch.file(),
+                                                    batch.lines(),
+                                                    batch.type(),
+                                                    kept(file, batch.values()),
+                                                    batch.id(),
+                                                    batch.from(),
+                                                    batch.to()));
+                                } else if (part instanceof Row.NodeRow row) {
+                                    rows[0]++;
+                                    writer.write(row.place().line(), kept(file, row.values()));
+                                }
+                            },
+                            (count, read) ->
+                                    file.progress()
+                                            .at(
+                                                    "files",
+                                                    all.rows + count,
+                                                    all.bytes + read,
+                                                    all.expectedBytes));
+            all.add(rows[0], bytes);
+        }
+        return new Spool(file, path, all);
+    }
+
+    private static <T extends @Nullable Object> Map<String, T> kept(
+            InputFile file, Map<String, T> values) {
+        if (file.leftOut().isEmpty()) {
+            return values;
+        }
+        var kept = new LinkedHashMap<>(values);
+        kept.keySet().removeAll(file.leftOut());
+        return kept;
+    }
+
+    /**
+     * Passes the batches while the consumer returns true.
+     *
+     * @param step names the pass in the progress
+     * @param columns see {@link BatchReader}
+     * @return whether it got all
+     */
+    boolean read(String step, Optional<Set<String>> columns, Predicate<RowBatch> consumer) {
+        ResourceAccount account = ImportResources.account();
+        long reserved = 0;
+        try (var reader = new BatchReader(path, file.name(), columns)) {
+            for (var batch = reader.nextBatch(); batch.isPresent(); batch = reader.nextBatch()) {
+                long more = InputFile.ROW_COPIES * batch.get().bytes() - reserved;
+                if (more > 0) {
+                    account.reserve(more);
+                    reserved += more;
+                }
+                account.checkpoint();
+                all.advance(step, file, batch.get().size());
+                if (!consumer.test(batch.get())) {
+                    return false;
+                }
+            }
+            return true;
+        } finally {
+            account.release(reserved);
+        }
+    }
+}

@@ -1,0 +1,427 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
+import dev.hedgerow.imports.RowIdentity.Keys;
+import dev.hedgerow.imports.RowProblem.Kind;
+import dev.hedgerow.imports.batch.BatchReader;
+import dev.hedgerow.imports.batch.BatchWriter;
+import dev.hedgerow.imports.column.Cells;
+import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.Hash;
+import dev.hedgerow.imports.column.LongMap;
+import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.imports.column.NumberDoubt;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the batches of one table. Values are converted a column at a time. A loop over the rows
+ * then selects those that are loaded, and counts the others as problems. Nodes, their references
+ * and the nodes that these create all keep the file and line of their row.
+ */
+final class TableConversion {
+    private final TableLayout layout;
+    private final List<EndColumn> ends;
+    private final RowIdentity identity;
+
+    /** The properties that have a column, except those of the key. */
+    private final List<CellValue> properties = new ArrayList<>();
+
+    private final Optional<CurrentGraph> changed;
+    private final RowProblems problems;
+    private final RowProblems losses;
+
+    /** For each repeated identity, the hash of the last row with it so far. */
+    private final LongMap contents = new LongMap();
+
+    private final List<Supplier<RowSource>> sources = new ArrayList<>();
+    private @Nullable BatchWriter writer;
+
+    /**
+     * @param changed the graph, if it must be told which references the rows have now
+     */
+    TableConversion(
+            TableLayout layout,
+            List<EndColumn> ends,
+            Optional<CurrentGraph> changed,
+            RowProblems problems,
+            RowProblems losses) {
+        this.layout = layout;
+        this.ends = ends;
+        this.changed = changed;
+        this.problems = problems;
+        this.losses = losses;
+        identity = new RowIdentity(layout, layout.isEdge() ? ends : List.of());
+        layout.properties()
+                .forEach((property, column) -> {
+                    if (!layout.type().key().contains(property)) {
+                        properties.add(new CellValue(property, column, false));
+                    }
+                });
+    }
+
+    /** Reads the keys, and adds them to the nodes of the table's type if the map has these. */
+    void index(RepeatedKeys rule, Map<NodeType, LongSet> nodes) {
+        identity.index(
+                rule,
+                Optional.ofNullable(
+                        layout.type() instanceof NodeType type ? nodes.get(type) : null));
+    }
+
+    /**
+     * Writes the rows into a directory, and returns what opens them: a source for each name of a
+     * file.
+     */
+    List<Supplier<RowSource>> write(Path folder) {
+        problems.addNonFinite(layout);
+        layout.properties()
+                .forEach((property, column) -> problems.addDoubt(layout, property, column));
+        layout.properties().forEach(this::findGuess);
+        layout.ends().forEach(end -> findGuess(end.property(), end.column()));
+        List<String> columns =
+                Stream.concat(properties.stream(), ends.stream().map(EndColumn::values))
+                        .map(each -> each.column().name())
+                        .toList();
+        try {
+            identity.read(
+                    "values",
+                    columns,
+                    keys -> {
+                        ConvertedBytes.check();
+                        new Batch(keys, writer(folder, keys.batch().file())).convert();
+                    });
+        } finally {
+            if (writer != null) {
+                writer.close();
+            }
+        }
+        return sources;
+    }
+
+    private BatchWriter writer(Path folder, String file) {
+        if (writer != null && writer.name().equals(file)) {
+            return writer;
+        }
+        if (writer != null) {
+            writer.close();
+        }
+        Path path = folder.resolve(Integer.toString(sources.size()));
+        sources.add(() -> new BatchReader(path, file, Optional.empty()));
+        writer = ConvertedBytes.batches(path, file);
+        return writer;
+    }
+
+    private void findGuess(Property property, ColumnProfile column) {
+        if (property.type().isNumber()
+                && column.doubt().equals(Optional.of(NumberDoubt.SEPARATOR))) {
+            losses.addDoubt(layout, property, column);
+        }
+    }
+
+    /** The values of one column that name nodes, with lists flattened. */
+    private static final class References {
+        private final EndColumn column;
+        private final ValueVector cells;
+        private final ValueVector keys;
+
+        /** For each row, the position of its first value; then the number of values. */
+        private final int[] starts;
+
+        private final BitSet kept = new BitSet();
+        private final BitSet created = new BitSet();
+
+        /** For the end of an edge, which has one key in each row. */
+        References(EndColumn column, ValueVector keys) {
+            this.column = column;
+            this.cells = keys;
+            this.keys = keys;
+            starts = IntStream.rangeClosed(0, keys.size()).toArray();
+        }
+
+        References(EndColumn column, RowBatch batch) {
+            this.column = column;
+            ColumnProfile profile = column.values().column();
+            ValueVector all = column.values().cells(batch);
+            cells = new ValueVector(all.name());
+            starts = new int[all.size() + 1];
+            for (int row = 0; row < all.size(); row++) {
+                if (CellValue.isOneReference(profile, all, row)) {
+                    cells.add(all, row);
+                } else {
+                    CellValue.references(profile, all.raw(row)).forEach(cells::add);
+                }
+                starts[row + 1] = cells.size();
+            }
+            keys = column.keys(cells);
+        }
+
+        /** For each selected value, its row. */
+        int[] rows(BitSet selected) {
+            var rows = new int[selected.cardinality()];
+            int row = 0;
+            for (int i = 0, at = selected.nextSetBit(0);
+                    at >= 0;
+                    at = selected.nextSetBit(at + 1)) {
+                while (starts[row + 1] <= at) {
+                    row++;
+                }
+                rows[i++] = row;
+            }
+            return rows;
+        }
+    }
+
+    /** The conversion of one batch. */
+    private final class Batch {
+        private final Keys keys;
+        private final RowBatch input;
+        private final BatchWriter output;
+        private final Map<String, ValueVector> values = new LinkedHashMap<>();
+        private final List<References> references = new ArrayList<>();
+        private final BitSet kept = new BitSet();
+
+        Batch(Keys keys, BatchWriter output) {
+            this.keys = keys;
+            this.input = keys.batch();
+            this.output = output;
+            Iterator<ValueVector> parts = keys.parts().iterator();
+            ends.forEach(end ->
+                    references.add(
+                            layout.isEdge()
+                                    ? new References(end, parts.next())
+                                    : new References(end, input)));
+            var converted = new HashMap<Property, ValueVector>();
+            layout.type().key().forEach(property -> converted.put(property, parts.next()));
+            properties.forEach(
+                    each -> converted.put(each.property(), each.values(each.cells(input))));
+            Stream.concat(
+                            layout.type().key().stream()
+                                    .filter(each -> !layout.properties().containsKey(each)),
+                            layout.properties().keySet().stream())
+                    .forEach(each ->
+                            values.put(each.name(), Objects.requireNonNull(converted.get(each))));
+        }
+
+        void convert() {
+            BitSet repeated = identity.repeated(keys);
+            for (int row = 0; row < input.size(); row++) {
+                if (!keys.isComplete(row)) {
+                    reportIncomplete(row);
+                } else if (!repeated.get(row) || counts(row)) {
+                    if (layout.isEdge()) {
+                        kept.set(row, addEdge(row));
+                    } else {
+                        kept.set(row);
+                        addReferences(row);
+                    }
+                }
+            }
+            write();
+        }
+
+        private void reportIncomplete(int row) {
+            problems.of(
+                            layout.isEdge() ? Kind.NO_END : Kind.NO_KEY,
+                            layout,
+                            identity.name(),
+                            layout.type().name())
+                    .add(() -> new SourceLocation(input.file(), input.lines()[row]));
+            identity.columns().forEach(column -> findInvalidKey(column, row));
+        }
+
+        private void findInvalidKey(CellValue column, int row) {
+            Object cell = column.cells(input).raw(row);
+            if (column.isInvalidKey(cell)) {
+                losses.of(
+                                Kind.NO_KEY,
+                                layout,
+                                column.column().name(),
+                                column.property().type().toString())
+                        .add(() -> cell + " in line " + input.lines()[row]);
+            }
+        }
+
+        /** Whether a row whose identity may repeat is loaded. */
+        private boolean counts(int row) {
+            List<Object> key = keys.of(row);
+            Supplier<Object> example =
+                    () ->
+                            key.stream().map(Object::toString).collect(Collectors.joining(", "))
+                                    + " in line "
+                                    + input.lines()[row];
+            long content = content(row);
+            if (contents.put(Hash.of(key), content).orElse(content) != content) {
+                losses.of(Kind.REPEATED_KEY, layout, identity.name(), layout.type().name())
+                        .add(example);
+            }
+            if (identity.counts(keys, row)) {
+                return true;
+            }
+            problems.of(Kind.REPEATED_KEY, layout, identity.name(), layout.type().name())
+                    .add(example);
+            return false;
+        }
+
+        /** The hash of all that a row writes: its values and its references. */
+        private long content(int row) {
+            var content = new ArrayList<@Nullable Object>();
+            values.values().forEach(vector -> content.add(vector.raw(row)));
+            for (References each : references) {
+                content.add(
+                        IntStream.range(each.starts[row], each.starts[row + 1])
+                                .filter(at -> !each.keys.isNull(at))
+                                .mapToObj(at -> Cells.value(each.keys, at))
+                                .toList());
+            }
+            return Hash.ofValue(content);
+        }
+
+        /** Returns whether both nodes exist. */
+        private boolean addEdge(int row) {
+            References from = references.getFirst();
+            References to = references.getLast();
+            // both ends are looked up, so that each one is reported
+            boolean hasFrom = from.column.resolve(from.keys, row, from.created);
+            boolean hasTo = to.column.resolve(to.keys, row, to.created);
+            if (hasFrom
+                    && hasTo
+                    && changed.isPresent()
+                    && keys.parts().size() > 2
+                    && !layout.table().choice().isDeclared()) {
+                List<Object> key = keys.of(row);
+                changed.get()
+                        .expect(
+                                (EdgeType) layout.type(),
+                                key.subList(2, key.size()),
+                                key.subList(0, 2));
+            }
+            return hasFrom && hasTo;
+        }
+
+        private void addReferences(int row) {
+            for (References each : references) {
+                // a list can name a node twice
+                Set<Long> seen =
+                        each.starts[row + 1] - each.starts[row] > 1 ? new HashSet<>() : null;
+                for (int at = each.starts[row]; at < each.starts[row + 1]; at++) {
+                    each.kept.set(
+                            at,
+                            hasTarget(each, row, at)
+                                    && (seen == null || seen.add(Cells.hash(each.keys, at))));
+                }
+                if (changed.isPresent()) {
+                    expect(changed.get(), each, row);
+                }
+            }
+        }
+
+        /** Whether the node that a value names exists or is created. */
+        private boolean hasTarget(References each, int row, int at) {
+            if (Cells.isNullWord(each.cells, at) && !each.column.hasNode(each.keys, at)) {
+                return false;
+            }
+            if (each.keys.isNull(at)) {
+                findInvalidKey(each.column.values(), row);
+                each.column.addInvalid(Cells.value(each.cells, at));
+                return false;
+            }
+            return each.column.resolve(each.keys, at, each.created);
+        }
+
+        private void expect(CurrentGraph graph, References each, int row) {
+            List<Object> key = keys.of(row);
+            EdgeType type = each.column.end().edge();
+            graph.expect(type, key, List.of());
+            for (int at = each.starts[row]; at < each.starts[row + 1]; at++) {
+                if (each.kept.get(at)) {
+                    var nodes = new ArrayList<>(key);
+                    nodes.add(Cells.value(each.keys, at));
+                    graph.expect(type, key, nodes);
+                }
+            }
+        }
+
+        private void write() {
+            var selected = new LinkedHashMap<>(values);
+            selected.replaceAll((_, vector) -> Cells.select(vector, kept));
+            List<ValueVector> nodes =
+                    layout.isEdge()
+                            ? references.stream()
+                                    .map(each -> Cells.select(each.keys, kept))
+                                    .toList()
+                            : List.of();
+            int half = nodes.size() / 2;
+            write(
+                    layout.type(),
+                    kept.stream().toArray(),
+                    selected,
+                    nodes.subList(0, half),
+                    nodes.subList(half, nodes.size()));
+            for (References each : references) {
+                TableLayout.End end = each.column.end();
+                if (!layout.isEdge()) {
+                    int[] rows = each.rows(each.kept);
+                    write(
+                            end.edge(),
+                            rows,
+                            Map.of(),
+                            keys.parts().stream().map(part -> gathered(part, rows)).toList(),
+                            List.of(Cells.select(each.keys, each.kept)));
+                }
+                write(
+                        end.target(),
+                        each.rows(each.created),
+                        Map.of(
+                                end.target().key().getFirst().name(),
+                                Cells.select(each.keys, each.created)),
+                        List.of(),
+                        List.of());
+            }
+        }
+
+        private void write(
+                EntityType type,
+                int[] rows,
+                Map<String, ValueVector> columns,
+                List<ValueVector> from,
+                List<ValueVector> to) {
+            var lines = new long[rows.length];
+            Arrays.setAll(lines, i -> input.lines()[rows[i]]);
+            output.write(
+                    new RowBatch(
+                            input.file(), lines, type.name(), columns, Optional.empty(), from, to));
+        }
+
+        private static ValueVector gathered(ValueVector cells, int[] rows) {
+            var gathered = new ValueVector(cells.name());
+            for (int row : rows) {
+                gathered.add(cells, row);
+            }
+            return gathered;
+        }
+    }
+}

@@ -1,0 +1,218 @@
+package dev.hedgerow.imports.column;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hedgerow.files.Utf8Literals;
+import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.files.ValueVector.Kind;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Tests and hashes the cells of a vector, without an object for integers and texts.
+ *
+ * <p>A hash is that of the value's text, so a number and its digits have the same. Integers of up
+ * to 18 digits never collide with each other.
+ */
+public final class Cells {
+    private static final long SEED = 0xD6E8FEB86659FD93L;
+    private static final long INTEGER_MAX = 999_999_999_999_999_999L;
+    private static final int UUID_BYTES = 36;
+
+    private Cells() {}
+
+    /**
+     * The value of an integer, or of a text that is exactly how one is printed; else {@link
+     * Utf8Literals#NONE}.
+     */
+    public static long integer(ValueVector cells, int row) {
+        return switch (cells.kind(row)) {
+            case INTEGER -> cells.integer(row);
+            case TEXT -> integer(cells.text(), cells.textFrom(row), cells.textTo(row));
+            default -> Utf8Literals.NONE;
+        };
+    }
+
+    private static long integer(byte[] text, int from, int to) {
+        boolean isPadded =
+                to - from > 1
+                        && (text[from] == '0' || (text[from] == '-' && text[from + 1] == '0'));
+        return isPadded ? Utf8Literals.NONE : Utf8Literals.integer(text, from, to);
+    }
+
+    /** Whether a cell is a text that is not empty, and certainly has no whitespace around it. */
+    public static boolean isStripped(ValueVector cells, int row) {
+        if (cells.kind(row) != Kind.TEXT) {
+            return false;
+        }
+        byte[] text = cells.text();
+        int from = cells.textFrom(row);
+        int to = cells.textTo(row);
+        return from < to
+                && (text[from] & 0xff) > ' '
+                && (text[to - 1] & 0xff) > ' '
+                && !canBeginSpace(text[from])
+                && (to - from < 3 || !canBeginSpace(text[to - 3]));
+    }
+
+    /** The whitespace beyond ASCII is between U+1680 and U+3000. */
+    private static boolean canBeginSpace(byte first) {
+        return first >= (byte) 0xE1 && first <= (byte) 0xE3;
+    }
+
+    /** Like {@link ShapeProfile#isUuid}. */
+    public static boolean isUuid(ValueVector cells, int row) {
+        if (cells.kind(row) != Kind.TEXT || cells.textTo(row) - cells.textFrom(row) != UUID_BYTES) {
+            return false;
+        }
+        for (int i = 0; i < UUID_BYTES; i++) {
+            byte next = cells.text()[cells.textFrom(row) + i];
+            boolean isHyphen = i == 8 || i == 13 || i == 18 || i == 23;
+            if (isHyphen ? next != '-' : (next < '0' || next > '9') && (next < 'a' || next > 'f')) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Whether a cell is a date of the years 1 to 9999, also as a text such as {@code 2026-01-31}.
+     */
+    public static boolean isDate(ValueVector cells, int row) {
+        return switch (cells.kind(row)) {
+            case DATE -> Moments.isDay(cells.integer(row));
+            case TEXT ->
+                    Utf8Literals.epochDay(cells.text(), cells.textFrom(row), cells.textTo(row))
+                            != Utf8Literals.NONE;
+            default -> false;
+        };
+    }
+
+    /**
+     * The microseconds since 1970 of the usual spellings of {@link ValueFormat#DATE_TIME}; else
+     * {@link Utf8Literals#NONE}.
+     */
+    public static long instant(ValueVector cells, int row) {
+        long micros =
+                switch (cells.kind(row)) {
+                    case INSTANT -> cells.integer(row);
+                    case TEXT ->
+                            Moments.micros(cells.text(), cells.textFrom(row), cells.textTo(row));
+                    default -> Utf8Literals.NONE;
+                };
+        return Moments.isInstant(micros) ? micros : Utf8Literals.NONE;
+    }
+
+    /** Like {@link ColumnProfile#isNullWord}. */
+    public static boolean isNullWord(ValueVector cells, int row) {
+        return cells.kind(row) == Kind.TEXT
+                && (!isStripped(cells, row)
+                        || ColumnProfile.canBeNullWord(
+                                cells.text()[cells.textFrom(row)],
+                                cells.textTo(row) - cells.textFrom(row)))
+                && ColumnProfile.isNullWord(value(cells, row));
+    }
+
+    /** The raw value of a cell that is not null. */
+    public static Object value(ValueVector cells, int row) {
+        return Objects.requireNonNull(cells.raw(row));
+    }
+
+    /** The hash of a key. Null has that of the empty text. */
+    public static long hash(ValueVector cells, int row) {
+        return switch (cells.kind(row)) {
+            case TEXT -> hash(cells.text(), cells.textFrom(row), cells.textTo(row));
+            case INTEGER ->
+                    cells.integer(row) >= -INTEGER_MAX && cells.integer(row) <= INTEGER_MAX
+                            ? Hash.mixed(cells.integer(row))
+                            : hash(value(cells, row));
+            case NULL -> hash("");
+            default -> hash(value(cells, row));
+        };
+    }
+
+    public static long hash(Object value) {
+        byte[] text = value.toString().getBytes(UTF_8);
+        return hash(text, 0, text.length);
+    }
+
+    private static long hash(byte[] text, int from, int to) {
+        long number = integer(text, from, to);
+        if (number != Utf8Literals.NONE) {
+            return Hash.mixed(number);
+        }
+        long hash = Hash.mixed(SEED + to - from);
+        for (int at = from; at < to; ) {
+            long word = 0;
+            for (int end = Math.min(to, at + Long.BYTES); at < end; at++) {
+                word = word << Byte.SIZE | (text[at] & 0xff);
+            }
+            hash = Hash.mixed(hash ^ word);
+        }
+        return hash;
+    }
+
+    /**
+     * The hash of a cell before its column's format is known: whitespace does not count, and {@code
+     * 17.0} is {@code 17}.
+     */
+    public static long looseHash(ValueVector cells, int row) {
+        if (!isStripped(cells, row)) {
+            return cells.isNull(row) || cells.kind(row) == Kind.INTEGER
+                    ? hash(cells, row)
+                    : looseHash(value(cells, row));
+        }
+        byte[] text = cells.text();
+        int from = cells.textFrom(row);
+        int to = cells.textTo(row);
+        return hash(
+                text,
+                from,
+                to - from >= 2 && text[to - 2] == '.' && text[to - 1] == '0' ? to - 2 : to);
+    }
+
+    public static long looseHash(Object value) {
+        String text = value.toString().strip();
+        return hash(text.endsWith(".0") ? text.substring(0, text.length() - 2) : text);
+    }
+
+    /** For each row, the hash of its {@linkplain #hash keys} in several vectors. */
+    public static long[] hashes(List<ValueVector> parts, int rows) {
+        var hashes = new long[rows];
+        for (ValueVector part : parts) {
+            for (int row = 0; row < rows; row++) {
+                hashes[row] = combined(hashes[row], hash(part, row));
+            }
+        }
+        return hashes;
+    }
+
+    /** The same of {@link #looseHash}. With one vector, these are the hashes of its cells. */
+    public static long[] looseHashes(List<ValueVector> parts, int rows) {
+        var hashes = new long[rows];
+        for (ValueVector part : parts) {
+            for (int row = 0; row < rows; row++) {
+                hashes[row] = combined(hashes[row], looseHash(part, row));
+            }
+        }
+        return hashes;
+    }
+
+    /** Zero is a fixed point of the mixing, so the first part keeps its hash. */
+    private static long combined(long before, long next) {
+        return Hash.mixed(before) + next;
+    }
+
+    /** Some cells of a vector, which is returned itself if these are all. */
+    public static ValueVector select(ValueVector cells, BitSet rows) {
+        if (rows.cardinality() == cells.size()) {
+            return cells;
+        }
+        var selected = new ValueVector(cells.name());
+        for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
+            selected.add(cells, row);
+        }
+        return selected;
+    }
+}

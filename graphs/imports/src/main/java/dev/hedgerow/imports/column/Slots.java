@@ -1,0 +1,71 @@
+package dev.hedgerow.imports.column;
+
+import dev.hedgerow.kernel.ResourceAccount;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An array of longs that begin as zeros. A large one is in a mapped file if the import has {@link
+ * MappedTables}; any other counts against its account. One thread uses it.
+ */
+final class Slots {
+    private static final int HEAP_SLOTS_MAX = 32 << 10;
+
+    private final long length;
+    private final long @Nullable [] array;
+    private final MemorySegment mapped;
+    private final Runnable release;
+
+    Slots(long length) {
+        this.length = length;
+        long bytes = Long.BYTES * length;
+        Optional<MappedTables.Mapping> file =
+                length > HEAP_SLOTS_MAX ? MappedTables.map(bytes) : Optional.empty();
+        if (file.isPresent()) {
+            array = null;
+            mapped = file.get().memory();
+            release = file.get()::close;
+        } else {
+            ResourceAccount account = ImportResources.account();
+            account.reserve(bytes);
+            array = new long[Math.toIntExact(length)];
+            mapped = MemorySegment.NULL;
+            release = () -> account.release(bytes);
+        }
+    }
+
+    long length() {
+        return length;
+    }
+
+    long get(long index) {
+        return array != null ? array[(int) index] : mapped.getAtIndex(ValueLayout.JAVA_LONG, index);
+    }
+
+    void set(long index, long value) {
+        if (array != null) {
+            array[(int) index] = value;
+        } else {
+            mapped.setAtIndex(ValueLayout.JAVA_LONG, index, value);
+        }
+    }
+
+    /**
+     * The slot that has a hash, or the free one for it, by linear probing. The length is a power of
+     * two.
+     */
+    long find(long hash) {
+        long slot = hash & (length - 1);
+        for (long found = get(slot); found != 0 && found != hash; found = get(slot)) {
+            slot = (slot + 1) & (length - 1);
+        }
+        return slot;
+    }
+
+    /** Frees the memory. The array must not be used afterwards. */
+    void discard() {
+        release.run();
+    }
+}

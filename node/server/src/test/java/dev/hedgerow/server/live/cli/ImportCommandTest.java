@@ -1,0 +1,205 @@
+package dev.hedgerow.server.live.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.api.Import;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.Main;
+import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.client.Address;
+import dev.hedgerow.client.GraphImport;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.server.live.LiveServer;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The proposal of {@code import}, and its files on the node. */
+@Timeout(120)
+class ImportCommandTest {
+    @TempDir static Path folder;
+    private static LiveServer server;
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = new LiveServer(folder.resolve("node"));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static String url() {
+        return "http://127.0.0.1:" + server.port();
+    }
+
+    private int run(String... words) {
+        var variables =
+                Map.of(
+                        "HEDGEROW_URL",
+                        url(),
+                        "HEDGEROW_TOKEN",
+                        server.token(),
+                        "HOME",
+                        folder.toString());
+        return Main.run(
+                List.of(words),
+                Terminal.plain(out, new PrintStream(out, true, StandardCharsets.UTF_8)),
+                server.environment(),
+                variables);
+    }
+
+    private String output() {
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private static Path file(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).resolveSibling(""));
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    @Test
+    void importWithoutConfirmationOnlyShowsItsProposal() throws IOException {
+
+        Path customers = folder.resolve("customers.csv");
+        Files.writeString(customers, "customer_id,age,note\nC1,NA,\nC1,7,\nC2,8,\n");
+        Path orders = folder.resolve("orders.csv");
+        Files.writeString(
+                orders, "order_id,customer_id\n1,C1\n2,C2\n3,C9\n4,C9\n5,C8\n6,C1\n7,C2\n");
+
+        int code = run("import", "proposed", customers.toString(), orders.toString());
+
+        assertThat(code).isEqualTo(2);
+        assertThat(output()).contains("add --yes to create the graph proposed");
+        assertThat(output())
+                .contains("node Customer", "HasCustomer", "4 of 7")
+                .contains("customers.csv: NA means null in age", "customers.csv: left out note")
+                .contains("1 row with the customer_id of another row, such as C1 in line 2")
+                .contains("3 rows with a customer_id that is no known Customer, such as C9, C8")
+                .contains("the import creates 2 Customer nodes with only a key");
+        assertThat(server.get("/v1/graphs/proposed").code()).isEqualTo("graph_not_found");
+        assertThat(server.data().resolve("uploads")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    a.csv ~ source,target|a,b|b,c|a,c ~ The ends of the edges become Node nodes
+                    a.tsv ~ a\tis\tx|b\tis\ty|a\thas\ty|b\tis\tx ~ --columns source,relation,target
+                    """)
+    void loneTableOfEdgesIsExplained(String name, String lines, String note) throws IOException {
+
+        Path file = Files.writeString(folder.resolve(name), lines.replace('|', '\n') + "\n");
+
+        assertThat(run("import", "proposed", file.toString())).isEqualTo(2);
+        assertThat(output()).contains(note).doesNotContain("no known", "0 of 3");
+    }
+
+    @Test
+    void filesOfOneNameAreToldApartByTheirPaths() throws IOException {
+        Path good = file("a/visits.csv", "id,place\n1,x\n");
+        Path bad = file("b/visits.csv", "id,place\n2,y\n3,z,z\n");
+
+        assertThat(run("import", "proposed", good.toString(), bad.toString())).isNotZero();
+        assertThat(output()).contains(bad + ":3").doesNotContain("uploads");
+    }
+
+    @Test
+    void updateOfABranchIsPreviewedWithItsOptions() throws IOException {
+        String schema = "node Stop { id: I64 @key name: String? fare: Decimal(18,2)? }";
+        server.post("/v1/graphs", Map.of("name", "stops", "schema", schema));
+        server.post("/v1/graphs/stops/branches", Map.of("name", "draft"));
+        server.post(
+                "/v1/graphs/stops/query",
+                Map.of("cypher", "CREATE (:Stop {id: 9})", "at", "draft"));
+        Path stops = file("stops.csv", "1;void;1.605;x\n2;Pier;2.000;y\n");
+
+        var _ =
+                run(
+                        "import",
+                        "stops@draft",
+                        stops + ":name=title,_=note",
+                        "--columns",
+                        "id,title,fare,note",
+                        "--null",
+                        "void",
+                        "--decimal-mark",
+                        "comma",
+                        "--sync");
+
+        assertThat(output())
+                .contains("2 Stop inserted", "1 Stop deleted", "1605.00", "Pier", "add --yes")
+                .doesNotContain("void", "The schema changes");
+    }
+
+    @Test
+    void filesAreSentAgainToANodeThatLacksThem() throws IOException {
+        server.post(
+                "/v1/graphs",
+                Map.of("name", "boats", "schema", "node Boat { id: I64 @key name: String }"));
+        var client =
+                HedgerowClient.connect(new Address(URI.create(url()), Optional.of(server.token())));
+        var boats =
+                new GraphImport.Upload(
+                        file("boats.csv", "id,name\n1,Gull\n2,Tern,x\n"),
+                        "0",
+                        Optional.of("my \"old\"/boats.csv"));
+        var choices =
+                LiveServer.JSON.readValue(
+                        "{\"sent\": 1, \"files\": {\"0\": {\"skipBadRows\": true}}}",
+                        Import.ImportChoices.class);
+        var silent =
+                new GraphImport.Listener() {
+                    @Override
+                    public void sent(long bytes, long total) {}
+
+                    @Override
+                    public void proposing(Operation.Progress progress) {}
+
+                    @Override
+                    public void working(Operation.Progress progress) {}
+                };
+        try (GraphImport upload = client.beginImport("lost", List.of(boats), silent)) {
+            var _ = upload.propose(choices, Object.class);
+            try (InputStream skipped = upload.skipped()) {
+                assertThat(new String(skipped.readAllBytes(), StandardCharsets.UTF_8))
+                        .contains("\"my \"\"old\"\"/boats.csv\",3,", "2,Tern,x");
+            }
+            assertThat(server.post("/v1/imports/lost/proposal", Map.of("sent", 2)).code())
+                    .isEqualTo("not_found");
+            server.delete("/v1/imports/lost");
+
+            WriteResult written =
+                    upload.load(
+                            new Import.LoadImport(
+                                    "boats",
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.of("main"),
+                                    Optional.empty()));
+
+            assertThat(written.counts()).containsOnlyKeys("Boat");
+        }
+    }
+}
