@@ -77,7 +77,9 @@ final class CellValue {
                                 .isPresent();
         readsIntegers = type.isNumber() && format == ValueFormat.INTEGER;
         readsReals = !isKey && (type == ValueType.Scalar.F32 || type == ValueType.Scalar.F64);
-        hasOnlyReals = apparent == ValueFormat.REAL || apparent == ValueFormat.DECIMAL;
+        hasOnlyReals =
+                apparent == ValueFormat.REAL
+                        || (apparent == ValueFormat.DECIMAL && type == ValueType.Scalar.F64);
         isOpaque = !isKey && format == ValueFormat.JSON && !column.isDeclaredJson();
     }
 

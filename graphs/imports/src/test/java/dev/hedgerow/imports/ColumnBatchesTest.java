@@ -247,7 +247,7 @@ class ColumnBatchesTest {
 
     @Test
     void keysThatExceedTheMemoryAreComparedExactly() throws IOException {
-        int people = 200_000;
+        int people = 60_000;
         var nodes = new StringBuilder("id,mail\n");
         var edges = new StringBuilder("source,target\n");
         for (int i = 1; i <= people; i++) {
@@ -271,7 +271,7 @@ class ColumnBatchesTest {
                                         Map.of("source", byMail, "target", byMail)),
                                 InputFile.Dialect.DEFAULT);
 
-        // the hashes of one column take 4 MiB
+        // the hashes of each column and of each lookup take at least 1 MiB
         Proposal proposal =
                 ResourceAccount.upTo(3 << 20)
                         .bind(() ->

@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.LongBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -94,8 +97,20 @@ public final class MappedTables {
             this.memory = memory;
         }
 
-        MemorySegment memory() {
-            return memory;
+        /** The file as consecutive buffers with up to this many longs. */
+        LongBuffer[] parts(int slots) {
+            long bytes = (long) Long.BYTES * slots;
+            var parts = new LongBuffer[(int) Math.ceilDiv(memory.byteSize(), bytes)];
+            Arrays.setAll(
+                    parts,
+                    i ->
+                            memory.asSlice(
+                                            i * bytes,
+                                            Math.min(bytes, memory.byteSize() - i * bytes))
+                                    .asByteBuffer()
+                                    .order(ByteOrder.nativeOrder())
+                                    .asLongBuffer());
+            return parts;
         }
 
         void close() {

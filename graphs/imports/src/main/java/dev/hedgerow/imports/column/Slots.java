@@ -1,8 +1,7 @@
 package dev.hedgerow.imports.column;
 
 import dev.hedgerow.kernel.ResourceAccount;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import java.nio.LongBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 final class Slots {
     private static final int HEAP_SLOTS_MAX = 32 << 10;
 
+    /** A buffer has an int as its index. Unlike a segment, it is fast before it is optimized. */
+    private static final int PART_SLOTS = 1 << 27;
+
     private final long length;
     private final long @Nullable [] array;
-    private final MemorySegment mapped;
+    private final LongBuffer[] mapped;
     private final Runnable release;
 
     Slots(long length) {
@@ -25,13 +27,13 @@ final class Slots {
                 length > HEAP_SLOTS_MAX ? MappedTables.map(bytes) : Optional.empty();
         if (file.isPresent()) {
             array = null;
-            mapped = file.get().memory();
+            mapped = file.get().parts(PART_SLOTS);
             release = file.get()::close;
         } else {
             ResourceAccount account = ImportResources.account();
             account.reserve(bytes);
             array = new long[Math.toIntExact(length)];
-            mapped = MemorySegment.NULL;
+            mapped = new LongBuffer[0];
             release = () -> account.release(bytes);
         }
     }
@@ -41,14 +43,16 @@ final class Slots {
     }
 
     long get(long index) {
-        return array != null ? array[(int) index] : mapped.getAtIndex(ValueLayout.JAVA_LONG, index);
+        return array != null
+                ? array[(int) index]
+                : mapped[(int) (index / PART_SLOTS)].get((int) (index % PART_SLOTS));
     }
 
     void set(long index, long value) {
         if (array != null) {
             array[(int) index] = value;
         } else {
-            mapped.setAtIndex(ValueLayout.JAVA_LONG, index, value);
+            mapped[(int) (index / PART_SLOTS)].put((int) (index % PART_SLOTS), value);
         }
     }
 

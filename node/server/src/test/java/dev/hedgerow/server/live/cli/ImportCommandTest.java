@@ -10,6 +10,7 @@ import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The proposal of {@code import}, and its files on the node. */
 @Timeout(120)
+@SystemTier
 class ImportCommandTest {
     @TempDir static Path folder;
     private static LiveServer server;
