@@ -405,7 +405,7 @@ class Import:
     schema: str = ""
     #: Rows that cannot be loaded as they are
     problems: tuple[RowProblem, ...] = ()
-    #: The id of the review; absent for a new graph, and if no row differs
+    #: The id of the review; absent for a new graph, with ``on``, and if no row differs
     review: str | None = None
     #: In place of tables, for files that describe a graph
     graph: ImportedGraph | None = None

@@ -865,6 +865,8 @@ export interface FileChoice {
     dayFirst?: boolean;
     /** Whether rows that cannot be read are left out and counted */
     skipBadRows?: boolean;
+    /** The columns of a CSV file without a header */
+    names?: string[];
 }
 
 /** A search by property values. */
@@ -1099,6 +1101,18 @@ export interface ImportChoices {
     repeated?: "FIRST" | "LAST";
     /** What happens to a reference without a node: it is created with its key, or the relationship is left out */
     missing?: "CREATE" | "SKIP";
+    /** The branch of `graph` that gets the rows; main by default */
+    on?: string;
+    /** A schema to use. For a new graph, what it lacks is left out. With `graph`, it takes the place of the graph's schema, and gets what is new in the files */
+    schema?: string;
+    /** Whether the load deletes the rows that the files lack, in the types that they have */
+    sync?: boolean;
+    /** Words that mean null in every column, also in strings */
+    nulls?: string[];
+    /** For numbers such as 1.605 that can be read both ways; by default, other values must show it */
+    decimalMark?: "POINT" | "COMMA";
+    /** The number of files that the caller has sent. If the node has another number, as after a failover, the request fails with `not_found` */
+    sent?: number;
 }
 
 /** An import whose files were deleted. */
@@ -1120,11 +1134,15 @@ export interface ImportProposal {
     tables: ProposedTable[];
     /** Rows that cannot be loaded as they are */
     problems: RowProblem[];
+    /** The problems by which a load would drop or guess values */
+    losses: RowProblem[];
+    /** The types whose rows are identified by their position in a file */
+    positional: string[];
     /** Files without rows */
     unused: string[];
     /** Cypher queries for the graph, the best ones first */
     queries: string[];
-    /** The first rows of each file */
+    /** The first rows of each file, for up to 200 files */
     samples: Record<string, Record<string, Json>[]>;
     /** In place of tables, for files that describe a graph */
     graph?: ProposedGraph;
@@ -1259,12 +1277,16 @@ export interface LoadImport {
     graph: string;
     create?: boolean;
     message?: string;
+    /** A branch that gets the rows directly. Its schema must have what the proposal needs */
+    on?: string;
+    /** With `on`: whether the node only reports the changes, and keeps the files */
+    preview?: boolean;
 }
 
 /** The result of a load, with the id of the review that it opened. */
 export interface LoadedImport {
     written: WriteResult;
-    /** The id of the review; absent for a new graph, and if no row differs */
+    /** The id of the review; absent for a new graph, with `on`, and if no row differs */
     review?: string;
 }
 

@@ -23,6 +23,10 @@ import java.util.stream.Stream;
  */
 final class SampleQueries {
     private static final int ROWS = 5;
+
+    /** Grouping more edges than these would be a noticeable part of the import. */
+    private static final long GROUPED_MAX = 100_000;
+
     private static final List<String> LABELS =
             List.of("name", "title", "label", "handle", "email", "city");
 
@@ -66,9 +70,9 @@ final class SampleQueries {
         List<NodeType> nodes = ordered(schema.nodes());
         List<EdgeType> edges = ordered(schema.edges());
         nodes.stream().limit(1).map(SampleQueries::count).forEach(queries::add);
-        edges.stream().limit(1).map(SampleQueries::aggregate).forEach(queries::add);
-        twoHops(edges).ifPresent(queries::add);
-        edges.stream().skip(1).limit(2).map(SampleQueries::aggregate).forEach(queries::add);
+        edges.stream().limit(1).map(this::ofEdges).forEach(queries::add);
+        twoHops(edges).filter(_ -> edges.stream().allMatch(this::isSmall)).ifPresent(queries::add);
+        edges.stream().skip(1).limit(2).map(this::ofEdges).forEach(queries::add);
         nodes.stream().flatMap(node -> groups(node).stream()).forEach(queries::add);
         nodes.stream().flatMap(node -> greatest(node).stream()).forEach(queries::add);
         nodes.stream().limit(2).map(SampleQueries::first).forEach(queries::add);
@@ -88,6 +92,23 @@ final class SampleQueries {
 
     private static String count(NodeType node) {
         return "MATCH (n:%s) RETURN count(*)".formatted(name(node));
+    }
+
+    private boolean isSmall(EdgeType edge) {
+        return rows.getOrDefault(edge.name(), 0L) <= GROUPED_MAX;
+    }
+
+    private String ofEdges(EdgeType edge) {
+        return isSmall(edge)
+                ? aggregate(edge)
+                : "MATCH (a:%s)-[:%s]->(b:%s) RETURN %s, %s LIMIT %d"
+                        .formatted(
+                                name(edge.from()),
+                                name(edge),
+                                name(edge.to()),
+                                identity("a", edge.from()),
+                                identity("b", edge.to()),
+                                ROWS);
     }
 
     /** The nodes with the most edges, or with the greatest sum of an amount. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -28,5 +29,17 @@ class SampleQueriesTest {
                 .anyMatch(query -> query.contains("RETURN n.id, n.name, count(*) AS edges"))
                 .anyMatch(query -> query.contains("RETURN n.sku, count(*) AS edges"))
                 .anyMatch(query -> query.contains("RETURN a.sku, b.id, b.name, count(*) AS paths"));
+    }
+
+    @Test
+    void manyEdgesAreNotGrouped() {
+        var schema = Schemas.parse("s", "node A { id: I64 @key } edge R: A -> A edge S: A -> A");
+
+        List<String> queries =
+                new SampleQueries(schema, Map.of("A", 9L, "R", 200_000L, "S", 9L), Set.of()).all();
+
+        assertThat(queries)
+                .filteredOn(each -> each.contains(":R]"))
+                .containsExactly("MATCH (a:A)-[:R]->(b:A) RETURN a.id, b.id LIMIT 5");
     }
 }

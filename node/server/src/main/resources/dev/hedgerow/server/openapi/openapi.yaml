@@ -404,10 +404,11 @@ paths:
     put:
       tags: [Import]
       operationId: sendImportFile
-      description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 200 files with 4 GiB together."
+      description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 1,000 files with 16 GiB together."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: file, in: path, required: true, description: "Its name. For a table, the ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst. A .zip archive stands for its files", schema: {type: string, maxLength: 100}}
+        - {name: path, in: query, description: "Of a table at the caller, with slashes. Problems name it, and its last part takes the place of `file` as the name of the table. So several files can have one name", schema: {type: string, maxLength: 4096}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
       responses:
@@ -429,13 +430,24 @@ paths:
     post:
       tags: [Import]
       operationId: loadImport
-      description: "Loads the rows of the last proposal. With `create` they are the first commit of a new graph. Otherwise they are a commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import is deleted meanwhile, there is neither the graph nor the branch. A repeated request gets the first response."
+      description: "Loads the rows of the last proposal. With `create` they are the first commit of a new graph. With `on` they are a commit on that branch. Otherwise they are a commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import is deleted meanwhile, there is neither the graph nor the branch. A repeated request gets the first response."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/LoadImport"}}}}
       responses:
         "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/LoadedImport"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/imports/{import}/skipped:
+    get:
+      tags: [Import]
+      operationId: skippedImportRows
+      description: "The rows that the last proposal has skipped, as CSV: file, line, problem and text.\n\nIt is empty if there are none."
+      parameters:
+        - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
+        - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}:
     delete:
@@ -3008,6 +3020,7 @@ components:
         header: {type: boolean, description: "Whether the first line of a CSV file names its columns; by default, the values show it"}
         dayFirst: {type: boolean, description: "Whether 01/02/2026 is in February; by default, other values must show it"}
         skipBadRows: {type: boolean, description: "Whether rows that cannot be read are left out and counted"}
+        names: {type: array, items: {type: string}, description: "The columns of a CSV file without a header"}
       additionalProperties: false
     FindRequest:
       description: "A search by property values."
@@ -3212,6 +3225,12 @@ components:
         files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Decisions by the name of the file. Those for a ZIP archive say how its files are written"}
         repeated: {type: string, enum: [FIRST, LAST], default: LAST, description: "Which of several rows with the same key counts"}
         missing: {type: string, enum: [CREATE, SKIP], default: CREATE, description: "What happens to a reference without a node: it is created with its key, or the relationship is left out"}
+        "on": {type: string, description: "The branch of `graph` that gets the rows; main by default"}
+        schema: {type: string, description: "A schema to use. For a new graph, what it lacks is left out. With `graph`, it takes the place of the graph's schema, and gets what is new in the files"}
+        sync: {type: boolean, default: false, description: "Whether the load deletes the rows that the files lack, in the types that they have"}
+        nulls: {type: array, items: {type: string}, description: "Words that mean null in every column, also in strings"}
+        decimalMark: {type: string, enum: [POINT, COMMA], description: "For numbers such as 1.605 that can be read both ways; by default, other values must show it"}
+        sent: {type: integer, description: "The number of files that the caller has sent. If the node has another number, as after a failover, the request fails with `not_found`"}
       additionalProperties: false
     ImportEnded:
       description: "An import whose files were deleted."
@@ -3229,14 +3248,16 @@ components:
     ImportProposal:
       description: "A proposal, with the first rows of each file."
       type: object
-      required: [schema, tables, problems, unused, queries, samples]
+      required: [schema, tables, problems, losses, positional, unused, queries, samples]
       properties:
         schema: {type: string, description: "In the schema language"}
         tables: {type: array, items: {$ref: "#/components/schemas/ProposedTable"}}
         problems: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "Rows that cannot be loaded as they are"}
+        losses: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "The problems by which a load would drop or guess values"}
+        positional: {type: array, items: {type: string}, description: "The types whose rows are identified by their position in a file"}
         unused: {type: array, items: {type: string}, description: "Files without rows"}
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
-        samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file"}
+        samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file, for up to 200 files"}
         graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}
     Instance:
       description: "A running node."
@@ -3356,6 +3377,8 @@ components:
         graph: {type: string}
         create: {type: boolean, default: false}
         message: {type: string, maxLength: 4096}
+        "on": {type: string, description: "A branch that gets the rows directly. Its schema must have what the proposal needs"}
+        preview: {type: boolean, default: false, description: "With `on`: whether the node only reports the changes, and keeps the files"}
       additionalProperties: false
     LoadedImport:
       description: "The result of a load, with the id of the review that it opened."
@@ -3363,7 +3386,7 @@ components:
       required: [written]
       properties:
         written: {$ref: "#/components/schemas/WriteResult"}
-        review: {type: string, description: "The id of the review; absent for a new graph, and if no row differs"}
+        review: {type: string, description: "The id of the review; absent for a new graph, with `on`, and if no row differs"}
     Lock:
       description: "The materialization lock of a graph. Only its holder changes releases."
       type: object
