@@ -61,6 +61,15 @@ public final class ValueVector {
         this.name = name;
     }
 
+    /** An empty vector with room for this many values and bytes of text. */
+    public static ValueVector withRoom(String name, int values, int textBytes) {
+        var vector = new ValueVector(name);
+        vector.kinds = new byte[Math.max(1, values)];
+        vector.slots = new long[Math.max(1, values)];
+        vector.text = new byte[textBytes];
+        return vector;
+    }
+
     public String name() {
         return name;
     }

@@ -105,7 +105,7 @@ final class CellValue {
         if (unchanged == cells.size()) {
             return cells;
         }
-        var values = new ValueVector(cells.name());
+        var values = ValueVector.withRoom(cells.name(), cells.size(), 0);
         for (int row = 0; row < cells.size(); row++) {
             if (row < unchanged || isValue(cells, row)) {
                 values.add(cells, row);

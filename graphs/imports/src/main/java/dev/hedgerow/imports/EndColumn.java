@@ -158,6 +158,13 @@ final class EndColumn {
         return keys;
     }
 
+    /** The hashes of keys that are about to be resolved. */
+    long[] hashes(ValueVector keys) {
+        long[] hashes = Cells.hashes(List.of(keys), keys.size());
+        targets.known().prefetch(hashes);
+        return hashes;
+    }
+
     /** Whether a node has the key, or was created for an earlier row. */
     boolean hasNode(ValueVector keys, int row) {
         if (keys.isNull(row)) {
@@ -179,9 +186,8 @@ final class EndColumn {
      *
      * @param created gets the row if it is the first to need a new node
      */
-    boolean resolve(ValueVector keys, int row, BitSet created) {
+    boolean resolve(ValueVector keys, int row, long hash, BitSet created) {
         rows++;
-        long hash = Cells.hash(keys, row);
         if (targets.known().contains(hash)) {
             matches++;
             return true;

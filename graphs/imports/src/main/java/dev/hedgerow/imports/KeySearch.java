@@ -151,12 +151,14 @@ final class KeySearch {
                         "candidate keys",
                         key,
                         batch -> {
-                            for (long hash :
+                            long[] hashes =
                                     Cells.looseHashes(
                                             key.stream()
                                                     .map(name -> TableProfile.cells(batch, name))
                                                     .toList(),
-                                            batch.size())) {
+                                            batch.size());
+                            seen.prefetch(hashes);
+                            for (long hash : hashes) {
                                 if (!seen.add(hash)) {
                                     return false;
                                 }

@@ -159,7 +159,10 @@ final class ReferenceSearch {
                         || (!keys.isEmpty() && isText(column));
         if (isClear) {
             Reference best =
-                    Collections.max(found, Comparator.comparingDouble(Candidate::order))
+                    Collections.max(
+                                    found,
+                                    Comparator.comparingDouble(Candidate::order)
+                                            .thenComparing(Candidate::namesTarget))
                             .reference();
             if (column.shapes().areLists()) {
                 lists.put(best, draft);
@@ -350,6 +353,7 @@ final class ReferenceSearch {
         }
 
         void add(ValueVector cells, long[] hashes) {
+            keys.prefetch(hashes);
             for (int row = 0; row < hashes.length; row++) {
                 if (CellValue.isOneReference(column, cells, row)) {
                     values += matches(hashes[row]) || !Cells.isNullWord(cells, row) ? 1 : 0;
@@ -405,6 +409,13 @@ final class ReferenceSearch {
 
         Reference reference() {
             return new Reference(column, target, values, matches, by);
+        }
+
+        /**
+         * Whether member_id means Member here, and not just another table whose key is member_id.
+         */
+        boolean namesTarget() {
+            return ReferenceNames.names(column.name(), target.profile.shortType());
         }
 
         double order() {

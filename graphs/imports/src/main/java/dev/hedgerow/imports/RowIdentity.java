@@ -166,6 +166,8 @@ final class RowIdentity {
                 List.of(),
                 keys -> {
                     long[] hashes = keys.hashes();
+                    seen.prefetch(hashes);
+                    nodes.ifPresent(set -> set.prefetch(hashes));
                     for (int row = 0; row < hashes.length; row++) {
                         if (!keys.isComplete(row)) {
                             continue;

@@ -147,6 +147,7 @@ final class TableConversion {
         private final EndColumn column;
         private final ValueVector cells;
         private final ValueVector keys;
+        private final long[] hashes;
 
         /** For each row, the position of its first value; then the number of values. */
         private final int[] starts;
@@ -159,6 +160,7 @@ final class TableConversion {
             this.column = column;
             this.cells = keys;
             this.keys = keys;
+            hashes = column.hashes(keys);
             starts = IntStream.rangeClosed(0, keys.size()).toArray();
         }
 
@@ -177,6 +179,11 @@ final class TableConversion {
                 starts[row + 1] = cells.size();
             }
             keys = column.keys(cells);
+            hashes = column.hashes(keys);
+        }
+
+        boolean resolve(int at) {
+            return column.resolve(keys, at, hashes[at], created);
         }
 
         /** For each selected value, its row. */
@@ -302,11 +309,10 @@ final class TableConversion {
 
         /** Returns whether both nodes exist. */
         private boolean addEdge(int row) {
-            References from = references.getFirst();
-            References to = references.getLast();
+
             // both ends are looked up, so that each one is reported
-            boolean hasFrom = from.column.resolve(from.keys, row, from.created);
-            boolean hasTo = to.column.resolve(to.keys, row, to.created);
+            boolean hasFrom = references.getFirst().resolve(row);
+            boolean hasTo = references.getLast().resolve(row);
             if (hasFrom
                     && hasTo
                     && changed.isPresent()
@@ -331,7 +337,7 @@ final class TableConversion {
                     each.kept.set(
                             at,
                             hasTarget(each, row, at)
-                                    && (seen == null || seen.add(Cells.hash(each.keys, at))));
+                                    && (seen == null || seen.add(each.hashes[at])));
                 }
                 if (changed.isPresent()) {
                     expect(changed.get(), each, row);
@@ -349,7 +355,7 @@ final class TableConversion {
                 each.column.addInvalid(Cells.value(each.cells, at));
                 return false;
             }
-            return each.column.resolve(each.keys, at, each.created);
+            return each.resolve(at);
         }
 
         private void expect(CurrentGraph graph, References each, int row) {

@@ -142,6 +142,11 @@ final class Chunk {
     }
 
     void putVector(ValueVector vector) {
+        int last = vector.size() - 1;
+        while (last >= 0 && vector.kind(last) != ValueVector.Kind.TEXT) {
+            last--;
+        }
+        putNumber(last < 0 ? 0 : vector.textTo(last));
         for (int row = 0; row < vector.size(); row++) {
             ValueVector.Kind kind = vector.kind(row);
             int length =
@@ -162,7 +167,7 @@ final class Chunk {
     }
 
     ValueVector vector(String name, int rows) {
-        var vector = new ValueVector(name);
+        var vector = ValueVector.withRoom(name, rows, count());
         for (int row = 0; row < rows; row++) {
             long head = number();
             switch (KINDS[(int) head & ((1 << KIND_BITS) - 1)]) {

@@ -199,9 +199,9 @@ public final class Cells {
         return hashes;
     }
 
-    /** Zero is a fixed point of the mixing, so the first part keeps its hash. */
+    /** The first part keeps its hash. */
     private static long combined(long before, long next) {
-        return Hash.mixed(before) + next;
+        return before == 0 ? next : Hash.mixed(before) + next;
     }
 
     /** Some cells of a vector, which is returned itself if these are all. */

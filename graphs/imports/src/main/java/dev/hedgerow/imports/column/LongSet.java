@@ -41,6 +41,14 @@ public final class LongSet {
         return hash == 0 ? hasZero : slots.get(slots.find(hash)) == hash;
     }
 
+    /**
+     * Speeds up the next calls with the hashes of a batch: group prefetching (Chen et al.,
+     * "Improving Hash Join Performance through Prefetching", ICDE 2004).
+     */
+    public void prefetch(long[] hashes) {
+        slots.prefetch(hashes);
+    }
+
     public long size() {
         return size + (hasZero ? 1 : 0);
     }

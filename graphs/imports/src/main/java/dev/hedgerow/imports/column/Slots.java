@@ -20,6 +20,10 @@ final class Slots {
     private final LongBuffer[] mapped;
     private final Runnable release;
 
+    /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+    @SuppressWarnings("unused")
+    private long prefetched;
+
     Slots(long length) {
         this.length = length;
         long bytes = Long.BYTES * length;
@@ -66,6 +70,20 @@ final class Slots {
             slot = (slot + 1) & (length - 1);
         }
         return slot;
+    }
+
+    /**
+     * Reads the first slot of each hash. The reads do not depend on each other, so their cache
+     * misses overlap.
+     */
+    void prefetch(long[] hashes) {
+        if (array == null) {
+            long sum = 0;
+            for (long hash : hashes) {
+                sum += get(hash & (length - 1));
+            }
+            prefetched += sum;
+        }
     }
 
     /** Frees the memory. The array must not be used afterwards. */
