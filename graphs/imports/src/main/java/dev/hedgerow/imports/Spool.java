@@ -81,7 +81,9 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                                     batch.to()));
                                 } else if (part instanceof Row.NodeRow row) {
                                     rows[0]++;
-                                    writer.write(row.place().line(), kept(file, row.values()));
+                                    writer.write(
+                                            row.place().line(),
+                                            Spool.<@Nullable Object>kept(file, row.values()));
                                 }
                             },
                             (count, read) ->
@@ -101,7 +103,7 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
         if (file.leftOut().isEmpty()) {
             return values;
         }
-        var kept = new LinkedHashMap<>(values);
+        var kept = new LinkedHashMap<String, T>(values);
         kept.keySet().removeAll(file.leftOut());
         return kept;
     }

@@ -33,7 +33,7 @@ public final class MappedTables {
 
     private final Path folder;
     private final LongConsumer disk;
-    private final Set<Mapping> open = new LinkedHashSet<>();
+    private final Set<Region> open = new LinkedHashSet<>();
 
     private MappedTables(Path folder, LongConsumer disk) {
         this.folder = folder;
@@ -52,18 +52,18 @@ public final class MappedTables {
         try {
             return ScopedValue.where(CURRENT, tables).call(work::get);
         } finally {
-            List.copyOf(tables.open).forEach(Mapping::close);
+            List.copyOf(tables.open).forEach(Region::close);
         }
     }
 
     /** A file of zeros; empty outside an import, and if it has too many. */
-    static Optional<Mapping> map(long bytes) {
+    static Optional<Region> map(long bytes) {
         return CURRENT.isBound() && CURRENT.get().open.size() < FILES_MAX
                 ? Optional.of(CURRENT.get().create(bytes))
                 : Optional.empty();
     }
 
-    private Mapping create(long bytes) {
+    private Region create(long bytes) {
         disk.accept(bytes);
         try (FileChannel file =
                 FileChannel.open(
@@ -78,21 +78,21 @@ public final class MappedTables {
                 var _ = file.write(zeros.clear());
             }
             Arena arena = Arena.ofConfined();
-            var mapping =
-                    new Mapping(arena, file.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena));
-            open.add(mapping);
-            return mapping;
+            var region =
+                    new Region(arena, file.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena));
+            open.add(region);
+            return region;
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot write the temporary keys of the import");
         }
     }
 
     /** One mapped file. */
-    final class Mapping {
+    final class Region {
         private final Arena arena;
         private final MemorySegment memory;
 
-        private Mapping(Arena arena, MemorySegment memory) {
+        private Region(Arena arena, MemorySegment memory) {
             this.arena = arena;
             this.memory = memory;
         }

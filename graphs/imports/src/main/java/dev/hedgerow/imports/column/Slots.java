@@ -27,7 +27,7 @@ final class Slots {
     Slots(long length) {
         this.length = length;
         long bytes = Long.BYTES * length;
-        Optional<MappedTables.Mapping> file =
+        Optional<MappedTables.Region> file =
                 length > HEAP_SLOTS_MAX ? MappedTables.map(bytes) : Optional.empty();
         if (file.isPresent()) {
             array = null;
