@@ -54,11 +54,6 @@ public final class RowWriter implements AutoCloseable {
         }
     }
 
-    /** Writes an empty line, which readers skip. So a row can have the same line as its source. */
-    public void writeBlank() {
-        generator.writeRaw('\n');
-    }
-
     /** A raw value as JSON. */
     public static String json(Object value) {
         var bytes = new ByteArrayOutputStream();

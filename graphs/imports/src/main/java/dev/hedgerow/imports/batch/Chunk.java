@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A reusable buffer that encodes or decodes one chunk. Numbers are base-128 varints, as in Protocol
  * Buffers. A value begins with a varint of its kind and, for a text, its length.
  */
+@SuppressWarnings("EnumOrdinal") // a file ends with its process
 final class Chunk {
     private static final ValueVector.Kind[] KINDS = ValueVector.Kind.values();
     private static final int KIND_BITS = 3;
