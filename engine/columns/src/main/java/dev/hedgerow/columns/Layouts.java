@@ -3,8 +3,8 @@ package dev.hedgerow.columns;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.build.TableMigration;
 import dev.hedgerow.columns.chunk.ChunkTarget;
-import dev.hedgerow.columns.open.OpenEditor;
 import dev.hedgerow.columns.open.OpenGraph;
+import dev.hedgerow.columns.open.OpenScan;
 import dev.hedgerow.columns.open.OpenTables;
 import dev.hedgerow.columns.open.WritableOpenGraph;
 import dev.hedgerow.columns.read.TablesGraph;
@@ -24,10 +24,10 @@ import java.util.function.LongConsumer;
 final class Layouts {
     private Layouts() {}
 
-    /** See {@link OpenEditor#read}. */
+    /** See {@link OpenScan#read}. */
     static Tables build(GraphView view, ChunkTarget chunks, LongConsumer resident) {
         return view.schema().isOpen()
-                ? OpenEditor.read(view, chunks, resident)
+                ? OpenScan.read(view, chunks, resident)
                 : TableBuilder.build(view, chunks);
     }
 

@@ -17,8 +17,6 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -28,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,12 +109,7 @@ final class VersionReader {
      * it.
      */
     long costMax(GraphView view) {
-        Schema schema = view.schema();
-        long rows =
-                Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
-                        .mapToLong(view::count)
-                        .sum();
-        return costMax(rows);
+        return costMax(view.count());
     }
 
     private long costMax(long rows) {
@@ -227,7 +219,7 @@ final class VersionReader {
 
     /** The file that tables spill to: their present one, unless most of it is obsolete. */
     private ChunkFile fileFor(Graph graph, @Nullable ChunkFile file, Tables tables) {
-        return file != null && file.size() <= SPACE_AMPLIFICATION_MAX * tables.loadedBytes()
+        return file != null && file.loadedBytes() <= SPACE_AMPLIFICATION_MAX * tables.loadedBytes()
                 ? file
                 : Objects.requireNonNull(files).folder().create(graph.id());
     }

@@ -16,6 +16,7 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -132,7 +133,7 @@ public final class Queries {
                         .orElseGet(() -> new GraphVersions(clock, settings.bytes(), search));
         this.locks = new MaterializationLocks(store, environment);
         this.releases = new Releases(store, versions, locks, clock);
-        this.warm = new Warm(graphs, releases, clock);
+        this.warm = new Warm(graphs, versions, releases, clock);
         this.running = new RunningQueries(environment);
         this.slow = new SlowQueryLog(environment, settings.slow());
         this.models = settings.models();
@@ -449,6 +450,13 @@ public final class Queries {
     /** Reads a graph into memory, as a background operation. */
     public OperationId warm(GraphId graph, Origin origin) {
         return operations.enqueue(warm, new Warm.Request(graph.value()), origin);
+    }
+
+    /**
+     * Reads a branch into memory if a load has written much of it. It blocks, and does not fail.
+     */
+    public void warmAfterLoad(Graph graph, String branch, WriteOutcome.Committed load) {
+        warm.afterLoad(graph, branch, load.counts().total());
     }
 
     public Warm warmOperation() {

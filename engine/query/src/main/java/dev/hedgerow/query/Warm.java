@@ -1,7 +1,9 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -9,6 +11,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 
@@ -21,11 +24,24 @@ public final class Warm implements OperationType<Warm.Request> {
 
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
+    private static final System.Logger LOG = System.getLogger(Warm.class.getName());
+
+    /** A first query reads fewer rows in a fraction of a second. */
+    private static final long LOADED_MIN = 100_000;
+
+    /**
+     * A load that is followed by a scan has written this share of the rows. So a series of loads
+     * scans at most so many times as many rows as it writes.
+     */
+    private static final int LOADED_SHARE = 4;
+
     private final Graphs graphs;
+    private final GraphVersions versions;
     private final Releases releases;
     private final Clock clock;
 
-    Warm(Graphs graphs, Releases releases, Clock clock) {
+    Warm(Graphs graphs, GraphVersions versions, Releases releases, Clock clock) {
+        this.versions = versions;
         this.graphs = graphs;
         this.releases = releases;
         this.clock = clock;
@@ -39,6 +55,32 @@ public final class Warm implements OperationType<Warm.Request> {
 
     static Target target(GraphId graph) {
         return Target.exclusive("memory", graph.value());
+    }
+
+    /** The load has committed, so a failure only leaves the work to the first query. */
+    void afterLoad(Graph graph, String branch, long loaded) {
+        if (loaded < LOADED_MIN) {
+            return;
+        }
+        var head = new ViewAddress.Head(branch);
+        try {
+            // readers of a release do not see the head, and a promotion reads it
+            if (loaded >= rows(graph, head) / LOADED_SHARE
+                    && releases.find(graph, branch).isEmpty()) {
+                var _ = versions.get(graph, head, clock.deadline(TIMEOUT));
+            }
+        } catch (RuntimeException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "The graph %s was loaded, but not read into memory".formatted(graph.id()),
+                    e);
+        }
+    }
+
+    private static long rows(Graph graph, ViewAddress at) {
+        try (GraphView view = graph.view(at)) {
+            return view.count();
+        }
     }
 
     @Override

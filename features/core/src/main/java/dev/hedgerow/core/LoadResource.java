@@ -126,6 +126,7 @@ public final class LoadResource {
                         open,
                         load.branch(),
                         run -> charged(principal, open, load, run::progress, write).orThrow());
+        engine.queries().warmAfterLoad(open, load.branch(), committed);
         return RowViews.written(open, load.branch(), committed);
     }
 

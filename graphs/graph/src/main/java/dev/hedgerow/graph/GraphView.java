@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -308,6 +309,13 @@ public final class GraphView implements AutoCloseable {
                 - branchOverlay.layers().stream()
                         .mapToLong(layer -> ErasedRows.counted(open.now(), layer, type.number()))
                         .sum();
+    }
+
+    /** The number of all nodes and edges. */
+    public long count() {
+        return Stream.<EntityType>concat(schema().nodes().stream(), schema().edges().stream())
+                .mapToLong(this::count)
+                .sum();
     }
 
     /**

@@ -5,6 +5,12 @@ public sealed interface RowField {
     /** The value of a property. */
     record Value(Property property) implements RowField {}
 
+    /**
+     * The elements of a list, one after the other in the same column. For the properties of an open
+     * graph, each name as a text and then its value as an object.
+     */
+    record Elements(Property property) implements RowField {}
+
     /** The values of the key as a list: a generated id, or no values, if the type has none. */
     record Key() implements RowField {}
 

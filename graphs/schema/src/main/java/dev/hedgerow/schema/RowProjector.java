@@ -53,7 +53,10 @@ public final class RowProjector {
         var selected = new ArrayList<ValuePart>();
         for (int i = 0; i < parts.size(); i++) {
             switch (parts.get(i)) {
-                case RowField.Value(Property property) -> selected.add(new ValuePart(i, property));
+                case RowField.Value(Property property) ->
+                        selected.add(new ValuePart(i, property, false));
+                case RowField.Elements(Property property) ->
+                        selected.add(new ValuePart(i, property, true));
                 case RowField.Key() -> key = new KeyPart(i, type.key(), false);
                 case RowField.OnlyKey() -> key = new KeyPart(i, type.key(), true);
                 case RowField.End(boolean outgoing) -> end(i, type, outgoing, false);
@@ -147,7 +150,7 @@ public final class RowProjector {
             if (part < values.length && values[part].number == number) {
                 ValuePart here = values[part++];
                 if (!cursor.skipNull()) {
-                    emit(here.column, here.form, here.property.type());
+                    emitValue(here);
                 }
             } else {
                 cursor.skip(1);
@@ -156,6 +159,25 @@ public final class RowProjector {
         for (; part < values.length; part++) {
             fill(values[part]);
         }
+    }
+
+    private void emitValue(ValuePart part) {
+        if (!part.isSplit) {
+            emit(part.column, part.form, part.property.type());
+            return;
+        }
+        cursor.enter();
+        while (cursor.hasNext()) {
+            if (part.property.type() instanceof ValueType.ListOf(ValueType element)) {
+                emit(part.column, Form.of(element), element);
+            } else {
+                emit(part.column, Form.TEXT, ValueType.Scalar.STRING);
+                columnSink.value(
+                        part.column,
+                        TupleConverter.openValue(Objects.requireNonNull(cursor.element())));
+            }
+        }
+        cursor.leave();
     }
 
     /** Passes the filler of a property that the row does not have. */
@@ -232,14 +254,16 @@ public final class RowProjector {
         private final Property property;
         private final int number;
         private final Form form;
+        private final boolean isSplit;
         private final @Nullable Object filler;
 
-        ValuePart(int column, Property property) {
+        ValuePart(int column, Property property, boolean isSplit) {
+            this.isSplit = isSplit;
             this.column = column;
             this.property = property;
             number = property.number();
             form = Form.of(property.type());
-            filler = property.filler().orElse(null);
+            filler = isSplit ? null : property.filler().orElse(null);
         }
     }
 }

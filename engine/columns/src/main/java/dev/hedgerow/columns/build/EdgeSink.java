@@ -33,8 +33,8 @@ final class EdgeSink implements ColumnSink {
 
     private final EdgeType type;
     private final ChunkTarget chunks;
-    private final KeyLookup sourceNodes;
-    private final KeyLookup targetNodes;
+    private final EndLookup sourceNodes;
+    private final EndLookup targetNodes;
     private final int targetCount;
     private final int sourceCount;
     private final List<RowField> fields = new ArrayList<>();
@@ -53,8 +53,8 @@ final class EdgeSink implements ColumnSink {
     EdgeSink(EdgeType type, NodeTable from, NodeTable to, ChunkTarget chunks) {
         this.type = type;
         this.chunks = chunks;
-        this.sourceNodes = new KeyLookup(from);
-        this.targetNodes = new KeyLookup(to);
+        this.sourceNodes = new EndLookup(from);
+        this.targetNodes = new EndLookup(to);
         this.sourceCount = from.rows().size();
         this.targetCount = to.rows().size();
         fields.add(KeyLookup.isSimple(from) ? new RowField.OnlyEnd(true) : new RowField.End(true));
@@ -115,9 +115,9 @@ final class EdgeSink implements ColumnSink {
     @Override
     public void value(int column, Object value) {
         if (column == 0) {
-            source = sourceNodes.find(List.copyOf((List<?>) value));
+            source = sourceNodes.find((List<?>) value);
         } else if (column == 1) {
-            target = targetNodes.find(List.copyOf((List<?>) value));
+            target = targetNodes.find((List<?>) value);
         } else if (column == ENDS && ids != null) {
             ids.add(((List<?>) value).getFirst());
         } else {

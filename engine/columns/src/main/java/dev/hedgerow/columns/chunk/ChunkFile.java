@@ -9,20 +9,21 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.CRC32C;
 
 /**
  * A file with chunks, which are appended and never changed. It ends with a directory, which says
- * where they are, and a trailer: {@code [8 B its position][4 B its checksum][8 B MAGIC]}. Each of
- * these blocks begins with {@code [4 B length][4 B checksum]}, so the file can be verified without
- * its directory.
+ * where they are, and a trailer: {@code [8 B its position][4 B its checksum][8 B loaded bytes][8 B
+ * MAGIC]}. Each of these blocks begins with {@code [4 B length][4 B checksum]}, so the file can be
+ * verified without its directory.
  *
  * <p>Versions that use the file can still read it after it was deleted. Thread-safe.
  */
 public final class ChunkFile {
-    private static final long MAGIC = 0x68656467_636f6c32L;
-    private static final int TRAILER = Long.BYTES + Integer.BYTES + Long.BYTES;
+    private static final long MAGIC = 0x68656467_636f6c33L;
+    private static final int TRAILER = Integer.BYTES + 3 * Long.BYTES;
     private static final int FRAME = 2 * Integer.BYTES;
     private static final int BUFFER = 1 << 20;
 
@@ -36,6 +37,7 @@ public final class ChunkFile {
     private ByteBuffer buffer = ByteBuffer.allocate(0);
     private volatile long written;
     private volatile boolean damaged;
+    private final AtomicLong loadedBytes = new AtomicLong();
 
     /** The end of the last directory, or 0. */
     private volatile long complete;
@@ -159,18 +161,18 @@ public final class ChunkFile {
         return cache;
     }
 
-    /** Bytes in the file, with those that are not written yet. */
-    public long size() {
-        lock.lock();
-        try {
-            return written + buffer.position();
-        } finally {
-            lock.unlock();
-        }
+    /** Approximate bytes that all chunks would need in memory, also those that no version uses. */
+    public long loadedBytes() {
+        return loadedBytes.get();
     }
 
-    /** Appends bytes, and returns their position. */
-    long append(ByteBuffer bytes, int checksum) {
+    /**
+     * Appends bytes, and returns their position.
+     *
+     * @param loaded their size in memory
+     */
+    long append(ByteBuffer bytes, int checksum, long loaded) {
+        loadedBytes.addAndGet(loaded);
         lock.lock();
         try {
             long position = written + buffer.position() + FRAME;
@@ -294,9 +296,9 @@ public final class ChunkFile {
         try {
             ByteBuffer trailer = ByteBuffer.allocate(TRAILER);
             int checksum = checksum(ByteBuffer.wrap(directory));
-            long position = append(ByteBuffer.wrap(directory), checksum);
-            trailer.putLong(position).putInt(checksum).putLong(MAGIC).flip();
-            var _ = append(trailer, checksum(trailer));
+            long position = append(ByteBuffer.wrap(directory), checksum, directory.length);
+            trailer.putLong(position).putInt(checksum).putLong(loadedBytes()).putLong(MAGIC).flip();
+            var _ = append(trailer, checksum(trailer), 0);
             flush();
             buffer = ByteBuffer.allocate(0);
             use(false, () -> channel.force(true));
@@ -319,10 +321,12 @@ public final class ChunkFile {
         ByteBuffer trailer = read(end - TRAILER, TRAILER);
         long position = trailer.getLong();
         int checksum = trailer.getInt();
+        long loaded = trailer.getLong();
         long length = end - TRAILER - FRAME - position;
         if (trailer.getLong() != MAGIC || position < 0 || length < 0 || length > 1 << 30) {
             throw damaged();
         }
+        loadedBytes.accumulateAndGet(loaded, Math::max);
         return read(position, (int) length, checksum);
     }
 }

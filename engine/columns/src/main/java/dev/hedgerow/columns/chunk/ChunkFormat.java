@@ -32,21 +32,19 @@ public interface ChunkFormat<T> {
         return 0;
     }
 
-    /** Integers of 32 bits. */
+    /** Integers of 32 bits, {@linkplain PackedIntegers packed}. */
     ChunkFormat<int[]> INTEGERS =
             new ChunkFormat<>() {
                 @Override
                 public ByteBuffer write(int[] chunk) {
-                    ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * chunk.length);
-                    bytes.asIntBuffer().put(chunk);
-                    return bytes;
+                    ByteBuffer bytes = ByteBuffer.allocate(PackedIntegers.bytesMax(chunk.length));
+                    PackedIntegers.write(chunk, bytes);
+                    return bytes.flip();
                 }
 
                 @Override
                 public int[] read(ByteBuffer bytes, ChunkFile file) {
-                    var chunk = new int[bytes.remaining() / Integer.BYTES];
-                    bytes.asIntBuffer().get(chunk);
-                    return chunk;
+                    return PackedIntegers.read(bytes);
                 }
 
                 @Override

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The form of a column's chunks in files: {@code [1 B kind][4 B rows][4 B words of the null
- * bitmap][bitmap][values]}. Texts are their ends and their bytes. Objects are {@code [4 B
- * pages][their places]}, and then each value that is not null: {@linkplain #encoded itself}, or
- * {@code [1 B tag][2 B page][2 B index][4 B size]} for one on an overflow page.
+ * bitmap][bitmap][values]}. Integers are {@linkplain PackedIntegers packed}. Texts are their ends
+ * and their bytes. Objects are {@code [4 B pages][their places]}, and then each value that is not
+ * null: {@linkplain #encoded itself}, or {@code [1 B tag][2 B page][2 B index][4 B size]} for one
+ * on an overflow page.
  *
  * @param dictionary of the column
  * @param encode gives the bytes of a value in an {@link ObjectChunk}
@@ -45,29 +46,23 @@ public record ColumnFormat(
         ByteBuffer bytes =
                 switch (chunk) {
                     case LongChunk integers -> {
-                        ByteBuffer into = begin(chunk, LONG, Long.BYTES * rows);
-                        into.asLongBuffer().put(integers.values());
+                        ByteBuffer into = begin(chunk, LONG, 2 * PackedIntegers.bytesMax(rows));
+                        PackedIntegers.writeLongs(integers.values(), into);
                         yield into;
                     }
-                    case IntChunk integers -> {
-                        ByteBuffer into = begin(chunk, INT, Integer.BYTES * rows);
-                        into.asIntBuffer().put(integers.values());
-                        yield into;
-                    }
+                    case IntChunk integers -> packed(chunk, INT, integers.values(), 0);
                     case DoubleChunk reals -> {
                         ByteBuffer into = begin(chunk, DOUBLE, Double.BYTES * rows);
                         into.asDoubleBuffer().put(reals.values());
-                        yield into;
+                        yield into.position(into.limit());
                     }
-                    case CodeChunk texts -> {
-                        ByteBuffer into = begin(chunk, CODE, Integer.BYTES * rows);
-                        into.asIntBuffer().put(texts.codes());
-                        yield into;
-                    }
-                    case TextChunk texts -> texts(texts);
+                    case CodeChunk texts -> packed(chunk, CODE, texts.codes(), 0);
+                    case TextChunk texts ->
+                            packed(chunk, TEXT, texts.ends(), texts.utf8().length)
+                                    .put(texts.utf8());
                     case ObjectChunk objects -> objects(objects);
                 };
-        return bytes.rewind();
+        return bytes.flip();
     }
 
     private static ByteBuffer begin(Chunk chunk, byte kind, int valueBytes) {
@@ -81,11 +76,13 @@ public record ColumnFormat(
         return bytes;
     }
 
-    private static ByteBuffer texts(TextChunk chunk) {
-        int[] ends = chunk.ends();
-        ByteBuffer bytes = begin(chunk, TEXT, Integer.BYTES * ends.length + chunk.utf8().length);
-        bytes.asIntBuffer().put(ends);
-        return bytes.position(bytes.position() + Integer.BYTES * ends.length).put(chunk.utf8());
+    /**
+     * @param more bytes that follow the integers
+     */
+    private static ByteBuffer packed(Chunk chunk, byte kind, int[] values, int more) {
+        ByteBuffer bytes = begin(chunk, kind, PackedIntegers.bytesMax(values.length) + more);
+        PackedIntegers.write(values, bytes);
+        return bytes;
     }
 
     private ByteBuffer objects(ObjectChunk chunk) {
@@ -144,16 +141,16 @@ public record ColumnFormat(
         int words = bytes.getInt();
         long[] nulls = words == 0 ? null : longs(bytes, words);
         return switch (kind) {
-            case LONG -> new LongChunk(longs(bytes, rows), nulls);
-            case INT -> new IntChunk(integers(bytes, rows), nulls);
+            case LONG -> new LongChunk(PackedIntegers.readLongs(bytes), nulls);
+            case INT -> new IntChunk(PackedIntegers.read(bytes), nulls);
             case DOUBLE -> {
                 var values = new double[rows];
                 bytes.asDoubleBuffer().get(values);
                 yield new DoubleChunk(values, nulls);
             }
-            case CODE -> new CodeChunk(integers(bytes, rows), dictionary, nulls);
+            case CODE -> new CodeChunk(PackedIntegers.read(bytes), dictionary, nulls);
             case TEXT -> {
-                int[] ends = integers(bytes, rows);
+                int[] ends = PackedIntegers.read(bytes);
                 yield new TextChunk(rest(bytes), ends, nulls);
             }
             case OBJECT, LONG_TEXT ->
@@ -166,13 +163,6 @@ public record ColumnFormat(
         var values = new long[count];
         bytes.asLongBuffer().get(values);
         bytes.position(bytes.position() + Long.BYTES * count);
-        return values;
-    }
-
-    private static int[] integers(ByteBuffer bytes, int count) {
-        var values = new int[count];
-        bytes.asIntBuffer().get(values);
-        bytes.position(bytes.position() + Integer.BYTES * count);
         return values;
     }
 

@@ -39,6 +39,11 @@ public final class Paged<T> {
         return (@Nullable T) chunk(pages[index >>> SHIFT][index & MASK]);
     }
 
+    /** The same for a chunk that is read once. */
+    public T uncached(int index) {
+        return read(pages[index >>> SHIFT][index & MASK]);
+    }
+
     private static @Nullable Object chunk(@Nullable Object entry) {
         return entry instanceof CachedChunk<?> cached ? cached.get() : entry;
     }
@@ -190,6 +195,11 @@ public final class Paged<T> {
         /** Adds a finished chunk, in memory or in the file of the target. */
         public void add(T chunk, ChunkFormat<T> format, ChunkTarget target) {
             put(size, target.put(chunk, format));
+        }
+
+        /** Adds a finished chunk to a file. */
+        public void add(T chunk, ChunkFormat<T> format, ChunkFile file) {
+            put(size, StoredChunk.append(chunk, format, file));
         }
 
         /** The chunk or its {@link CachedChunk}. It reads no file. */

@@ -41,13 +41,14 @@ final class StoredChunk<T> extends CachedChunk<T> {
         ByteBuffer bytes = format.write(chunk);
         int checksum = ChunkFile.checksum(bytes);
         int length = bytes.remaining();
+        long loaded = format.bytes(chunk);
         return new StoredChunk<>(
                 file,
                 format,
-                file.append(bytes, checksum),
+                file.append(bytes, checksum, loaded),
                 length,
                 checksum,
-                format.bytes(chunk),
+                loaded,
                 format.overflowBytes(chunk));
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Dictionary;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractSet;
 import java.util.Iterator;
@@ -53,6 +54,22 @@ final class LabelSets {
 
     int code(List<String> labels) {
         return dictionary.code(labels.isEmpty() ? "" : String.join(END, labels) + END);
+    }
+
+    /** The code of the labels that were {@linkplain #append appended} to a buffer. */
+    int code(ByteBuffer labels) {
+        return dictionary.code(labels.array(), 0, labels.position());
+    }
+
+    /** Returns the buffer, or a larger one, with one more label. */
+    static ByteBuffer append(ByteBuffer labels, byte[] utf8, int from, int to) {
+        int length = to - from;
+        ByteBuffer room =
+                labels.remaining() > length
+                        ? labels
+                        : ByteBuffer.allocate(2 * labels.position() + length + 1)
+                                .put(labels.flip());
+        return room.put(utf8, from, length).put((byte) END.charAt(0));
     }
 
     /** The labels in their order. */

@@ -1,34 +1,25 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
-import dev.hedgerow.columns.chunk.ChunkTarget;
-import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.Schema;
-import java.util.Arrays;
-import java.util.Iterator;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
-import java.util.function.LongConsumer;
-import java.util.function.UnaryOperator;
 
 /**
  * Buffers the changes of an open graph, and chooses the cluster of each new entity. Used by one
  * thread, and not after a build.
  */
-public final class OpenEditor {
+final class OpenEditor {
     /** A label set with this many nodes gives its first label a cluster. */
     private static final int CLUSTER_MIN = 256;
 
@@ -37,11 +28,6 @@ public final class OpenEditor {
      * first, since ids are random.
      */
     static final int TYPES_MAX = 32;
-
-    private static final int BATCH = 4_096;
-
-    /** The size is measured after so many bytes of rows, which also end a batch. */
-    private static final int MEASURED_BYTES = 4 << 20;
 
     private final OpenTables old;
     private final OpenTableEditor nodes;
@@ -66,18 +52,28 @@ public final class OpenEditor {
     }
 
     int addNode(OpenEntity node) {
-        String first = node.labels().isEmpty() ? OpenTableEditor.SHARED : node.labels().getFirst();
-        boolean isFrequent =
-                nodes.clusters().contains(first) || nodes.count(node.labels()) >= CLUSTER_MIN;
-        return nodes.add(node, isFrequent ? first : OpenTableEditor.SHARED);
+        return nodes.add(
+                node, clusterOfNode(node.labels(), nodes.clusters(), nodes.count(node.labels())));
     }
 
     int addRelationship(OpenEntity relationship) {
-        String type = relationship.labels().getFirst();
-        boolean hasOwn =
-                relationships.clusters().contains(type)
-                        || relationships.clusters().size() < TYPES_MAX;
-        return relationships.add(relationship, hasOwn ? type : OpenTableEditor.SHARED);
+        return relationships.add(
+                relationship,
+                clusterOfRelationship(relationship.labels().getFirst(), relationships.clusters()));
+    }
+
+    /**
+     * @param count the nodes that have exactly these labels so far
+     */
+    static String clusterOfNode(Collection<String> labels, Set<String> clusters, int count) {
+        String first = labels.isEmpty() ? OpenTableEditor.SHARED : labels.iterator().next();
+        return count >= CLUSTER_MIN || clusters.contains(first) ? first : OpenTableEditor.SHARED;
+    }
+
+    static String clusterOfRelationship(String type, Set<String> clusters) {
+        return clusters.size() < TYPES_MAX || clusters.contains(type)
+                ? type
+                : OpenTableEditor.SHARED;
     }
 
     boolean isRetired(UUID id) {
@@ -194,101 +190,5 @@ public final class OpenEditor {
         }
         return new OpenTables(
                 old.schema(), allNodes, allRelationships, retired.build(check), links);
-    }
-
-    /**
-     * Reads a view of an open graph into tables whose chunks are where the target puts them.
-     *
-     * @param resident is told the bytes that stay in memory, whenever the chunks have moved to the
-     *     file; it can end the work with an exception
-     */
-    public static OpenTables read(GraphView view, ChunkTarget target, LongConsumer resident) {
-        Schema schema = view.schema();
-        UnaryOperator<OpenTables> fit =
-                grown -> {
-                    if (!target.overflows(grown.bytes())) {
-                        return grown;
-                    }
-                    OpenTables stored = grown.in(target.file());
-                    resident.accept(stored.bytes());
-                    return stored;
-                };
-        OpenTables tables = OpenTables.empty(schema);
-        tables =
-                inBatches(
-                        tables,
-                        view.nodes(schema.node(OpenRow.NODE).orElseThrow()),
-                        (editor, node) ->
-                                editor.addNode(OpenEntity.of(OpenRow.of(node.values()), -1, -1)),
-                        fit);
-        tables =
-                inBatches(
-                        tables,
-                        view.nodes(schema.node(OpenRow.RETIRED).orElseThrow()),
-                        (editor, node) -> editor.setRetired(id(node.key()), true),
-                        fit);
-        tables =
-                inBatches(
-                        tables,
-                        view.edges(schema.edges().getFirst()),
-                        (editor, edge) -> editor.addRelationship(editor.entity(edge)),
-                        fit);
-        OpenTable relationships = tables.relationships();
-        var links = new LinkedHashMap<String, Links>();
-        for (Map.Entry<String, int[]> cluster : relationships.layout().chunks().entrySet()) {
-            links.put(
-                    cluster.getKey(),
-                    Links.of(
-                            only(relationships.fixed().sources(), cluster.getValue()),
-                            only(relationships.fixed().targets(), cluster.getValue()),
-                            tables.nodes(),
-                            target));
-        }
-        return new OpenTables(schema, tables.nodes(), relationships, tables.retired(), links);
-    }
-
-    /**
-     * Leaves the adjacency lists out: sorting them once costs less than changing most of their
-     * blocks for each batch.
-     */
-    private static <T> OpenTables inBatches(
-            OpenTables start,
-            Iterable<T> rows,
-            BiConsumer<OpenEditor, T> add,
-            UnaryOperator<OpenTables> fit) {
-        OpenTables tables = start;
-        long unmeasured = 0;
-        for (Iterator<T> left = rows.iterator(); left.hasNext(); ) {
-            var editor = new OpenEditor(tables);
-            for (int i = 0; i < BATCH && unmeasured < MEASURED_BYTES && left.hasNext(); i++) {
-                T row = left.next();
-                unmeasured +=
-                        HeapSize.of(
-                                row instanceof Node node ? node.values() : ((Edge) row).values());
-                add.accept(editor, row);
-            }
-            tables =
-                    new OpenTables(
-                            tables.schema(),
-                            editor.nodes.build(() -> {}),
-                            editor.relationships.build(() -> {}),
-                            editor.retired.build(() -> {}),
-                            Map.of());
-            if (unmeasured >= MEASURED_BYTES || !left.hasNext()) {
-                unmeasured = 0;
-                tables = fit.apply(tables);
-            }
-        }
-        return tables;
-    }
-
-    private static Paged<int[]> only(RowIntegers ends, int[] chunks) {
-        Paged.Editor<int[]> own = ends.chunks().edit();
-        for (int chunk = 0; chunk < own.size(); chunk++) {
-            if (Arrays.binarySearch(chunks, chunk) < 0) {
-                own.set(chunk, new int[0]);
-            }
-        }
-        return own.build();
     }
 }

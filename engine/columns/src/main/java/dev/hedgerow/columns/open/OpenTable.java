@@ -64,12 +64,12 @@ record OpenTable(
             RowIntegers ids,
             RowIntegers sources,
             RowIntegers targets) {
-        private List<Paged<int[]>> all() {
+        List<Paged<int[]>> all() {
             return List.of(
                     codes.chunks(), present, ids.chunks(), sources.chunks(), targets.chunks());
         }
 
-        private static Fixed of(List<Paged<int[]>> all) {
+        static Fixed of(List<Paged<int[]>> all) {
             return new Fixed(
                     new RowIntegers(1, all.get(0)),
                     all.get(1),
@@ -132,8 +132,27 @@ record OpenTable(
     }
 
     UUID id(int row) {
-        int[] words = fixed.ids().chunk(row >>> Chunk.SHIFT);
-        int at = 4 * (row & Chunk.MASK);
+        return id(fixed.ids().chunk(row >>> Chunk.SHIFT), row & Chunk.MASK);
+    }
+
+    /** The hashes of a chunk's ids, for the index. */
+    int[] hashes(int chunk) {
+        int[] words = fixed.ids().chunks().uncached(chunk);
+        var hashes = new int[words.length / 4];
+        Arrays.setAll(hashes, place -> (int) hash(id(words, place)));
+        return hashes;
+    }
+
+    static void putId(UUID id, int[] words, int place) {
+        int at = 4 * place;
+        words[at] = (int) (id.getMostSignificantBits() >> 32);
+        words[at + 1] = (int) id.getMostSignificantBits();
+        words[at + 2] = (int) (id.getLeastSignificantBits() >> 32);
+        words[at + 3] = (int) id.getLeastSignificantBits();
+    }
+
+    private static UUID id(int[] words, int place) {
+        int at = 4 * place;
         return new UUID(
                 ((long) words[at] << 32) | Integer.toUnsignedLong(words[at + 1]),
                 ((long) words[at + 2] << 32) | Integer.toUnsignedLong(words[at + 3]));
@@ -303,7 +322,7 @@ record OpenTable(
         index.measure(visitor);
     }
 
-    void write(ByteArrayOutputStream out) {
+    void write(ByteArrayOutputStream out, ChunkFile file) {
         TablesDirectory.section(out, layout.labels().dictionary().write());
         TablesDirectory.section(out, ChunkFormat.INTEGERS.write(layout.counts()));
         TablesDirectory.names(out, layout.chunks().keySet());
@@ -317,7 +336,7 @@ record OpenTable(
         properties.columns().values().forEach(column -> TablesDirectory.column(out, column));
         TablesDirectory.column(out, properties.rest());
         properties.computed().values().forEach(column -> TablesDirectory.column(out, column));
-        TablesDirectory.section(out, index.write());
+        TablesDirectory.section(out, index.write(file));
     }
 
     /**
@@ -352,7 +371,12 @@ record OpenTable(
                 fixed,
                 identities,
                 properties,
-                KeyIndex.read(TablesDirectory.section(in)));
+                KeyIndex.read(TablesDirectory.section(in), file));
+    }
+
+    /** An identity as it is in its column. */
+    static String joined(List<String> identity) {
+        return String.join("\0", identity);
     }
 
     List<String> identity(int row) {

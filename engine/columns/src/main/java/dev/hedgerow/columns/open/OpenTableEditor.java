@@ -150,7 +150,7 @@ final class OpenTableEditor {
             }
             properties.set(row, oldProperties(row), entity.properties());
             String identity =
-                    entity.identity().isEmpty() ? null : String.join("\0", entity.identity());
+                    entity.identity().isEmpty() ? null : OpenTable.joined(entity.identity());
             if (!Objects.equals(identity, old.identities().get(row))) {
                 identities.put(row, identity);
             }
@@ -185,11 +185,9 @@ final class OpenTableEditor {
                 codes.put(row, new int[] {code});
             }
             if (isNew) {
-                long high = entity.knownId().getMostSignificantBits();
-                long low = entity.knownId().getLeastSignificantBits();
-                ids.put(
-                        row,
-                        new int[] {(int) (high >> 32), (int) high, (int) (low >> 32), (int) low});
+                var words = new int[4];
+                OpenTable.putId(entity.knownId(), words, 0);
+                ids.put(row, words);
             }
             if (isNew && hasEnds) {
                 sources.put(row, new int[] {entity.source()});
@@ -211,7 +209,7 @@ final class OpenTableEditor {
                 before.targets().with(targets));
     }
 
-    private static int[] distinct(int[] codes) {
+    static int[] distinct(int[] codes) {
         var all = new TreeSet<Integer>();
         for (int i = 0; i < codes.length; i++) {
             if (i == 0 || codes[i] != codes[i - 1]) {

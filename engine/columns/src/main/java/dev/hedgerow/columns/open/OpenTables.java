@@ -169,8 +169,8 @@ public final class OpenTables implements Tables {
     }
 
     @Override
-    public void write(ByteArrayOutputStream directory) {
-        List.of(nodes, relationships, retired).forEach(table -> table.write(directory));
+    public void write(ByteArrayOutputStream directory, ChunkFile file) {
+        List.of(nodes, relationships, retired).forEach(table -> table.write(directory, file));
         TablesDirectory.names(directory, links.keySet());
         links.values().forEach(each -> each.write(directory));
     }

@@ -132,10 +132,7 @@ record PropertyColumns(
         void set(int row, Map<String, Object> before, Map<String, Object> properties) {
             var others = new TreeMap<String, Object>();
             properties.forEach((name, value) -> {
-                if (!columns.containsKey(name) && columns.size() < COLUMNS_MAX) {
-                    columns.put(name, Column.sparse());
-                }
-                if (!columns.containsKey(name)) {
+                if (!changes.containsKey(name) && !assignColumn(name)) {
                     others.put(name, value);
                 } else if (!value.equals(before.get(name))) {
                     changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, value);
@@ -157,6 +154,14 @@ record PropertyColumns(
             if (!Objects.equals(after, old.rest.get(row))) {
                 rest.put(row, after);
             }
+        }
+
+        /** Returns whether the name has a column now. */
+        private boolean assignColumn(String name) {
+            if (columns.size() < COLUMNS_MAX) {
+                columns.computeIfAbsent(name, _ -> Column.sparse());
+            }
+            return columns.containsKey(name);
         }
 
         PropertyColumns build(Runnable check) {

@@ -44,7 +44,7 @@ public final class SnapshotFolder {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     /** Changes with the form of any chunk. A file in another format is not used. */
-    private static final int FORMAT = 4;
+    private static final int FORMAT = 5;
 
     /** The newest files of a graph that are kept. */
     private static final int FILES_MAX = 3;
@@ -163,7 +163,7 @@ public final class SnapshotFolder {
                         .putLong(snapshot.commit().value())
                         .putInt(checksum(commit.get(), snapshot.epoch()))
                         .array());
-        snapshot.tables().write(directory);
+        snapshot.tables().write(directory, snapshot.file());
         snapshot.file().writeDirectory(directory.toByteArray());
     }
 

@@ -175,7 +175,7 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
     }
 
     @Override
-    public void write(ByteArrayOutputStream directory) {
-        TablesDirectory.write(this, directory);
+    public void write(ByteArrayOutputStream directory, ChunkFile file) {
+        TablesDirectory.write(this, directory, file);
     }
 }

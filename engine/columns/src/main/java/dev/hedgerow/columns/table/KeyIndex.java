@@ -1,9 +1,14 @@
 package dev.hedgerow.columns.table;
 
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.ChunkFormat;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * A persistent hash index from primary key to row. A bucket has about 16 entries, each a 32-bit
@@ -13,6 +18,9 @@ public final class KeyIndex {
     private static final int ENTRIES = 16;
     private static final int ENTRIES_MAX = 64;
     private static final long[] NONE = {};
+
+    /** The buckets in one block of a file. */
+    private static final int BLOCK = 1_024;
 
     private final Paged<long[]> buckets;
     private final int mask;
@@ -30,19 +38,38 @@ public final class KeyIndex {
      * @param hashes of the keys, by row
      */
     public static KeyIndex of(int[] hashes, int rows) {
+        return of(
+                rows,
+                Math.ceilDiv(rows, Chunk.ROWS),
+                chunk ->
+                        Arrays.copyOfRange(
+                                hashes,
+                                chunk << Chunk.SHIFT,
+                                Math.min(rows, (chunk + 1) << Chunk.SHIFT)));
+    }
+
+    /**
+     * An index of rows in chunks that can end early.
+     *
+     * @param hashes gives those of a chunk, twice
+     */
+    public static KeyIndex of(int rows, int chunks, IntFunction<int[]> hashes) {
         int count = Integer.highestOneBit(Math.max(1, 2 * rows / ENTRIES - 1));
-        var ends = new int[count + 1];
-        for (int row = 0; row < rows; row++) {
-            ends[(hashes[row] & count - 1) + 1]++;
+        var ends = new int[count];
+        for (int chunk = 0; chunk < chunks; chunk++) {
+            for (int hash : hashes.apply(chunk)) {
+                ends[hash & count - 1]++;
+            }
         }
         var filled = new long[count][];
-        for (int i = 0; i < count; i++) {
-            filled[i] = new long[ends[i + 1]];
-        }
+        Arrays.setAll(filled, i -> new long[ends[i]]);
         Arrays.fill(ends, 0);
-        for (int row = 0; row < rows; row++) {
-            int bucket = hashes[row] & count - 1;
-            filled[bucket][ends[bucket]++] = entry(hashes[row], row);
+        for (int chunk = 0; chunk < chunks; chunk++) {
+            int row = chunk << Chunk.SHIFT;
+            for (int hash : hashes.apply(chunk)) {
+                int bucket = hash & count - 1;
+                filled[bucket][ends[bucket]++] = entry(hash, row++);
+            }
         }
         Paged.Editor<long[]> buckets = Paged.<long[]>empty().edit();
         for (int i = 0; i < count; i++) {
@@ -64,6 +91,22 @@ public final class KeyIndex {
     /** The row of an entry if it has the hash, or -1. */
     public static int row(long entry, int hash) {
         return (int) (entry >> 32) == hash ? (int) entry : -1;
+    }
+
+    /**
+     * The row of a key that is known to exist, if no other key has its hash; else -1. It saves the
+     * comparison, which is a random read of a column that can be in a file.
+     */
+    public int onlyRow(int hash) {
+        int found = -1;
+        for (long entry : candidates(hash)) {
+            int row = row(entry, hash);
+            if (row >= 0 && found >= 0) {
+                return -1;
+            }
+            found = Math.max(found, row);
+        }
+        return found;
     }
 
     public Editor edit() {
@@ -141,30 +184,52 @@ public final class KeyIndex {
         return new KeyIndex(larger.build(), size);
     }
 
-    /** The length and the entries of each bucket. */
-    public ByteBuffer write() {
-        long words = buckets.size() + 2L * size;
-        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(Integer.BYTES * words));
-        for (int i = 0; i <= mask; i++) {
-            long[] bucket = candidates(i);
-            out.putInt(bucket.length);
-            out.asLongBuffer().put(bucket);
-            out.position(out.position() + Long.BYTES * bucket.length);
+    /**
+     * Appends the index to a file, in blocks, and returns their places. A block has the number of
+     * the bits that choose a bucket, the lengths of its buckets, the other bits of their hashes,
+     * and their rows.
+     */
+    public ByteBuffer write(ChunkFile file) {
+        Paged.Editor<int[]> blocks = Paged.<int[]>empty().edit();
+        int bits = Integer.bitCount(mask);
+        int count = Math.min(BLOCK, mask + 1);
+        for (int first = 0; first <= mask; first += count) {
+            int entries =
+                    IntStream.range(first, first + count).map(i -> candidates(i).length).sum();
+            var block = new int[1 + count + 2 * entries];
+            block[0] = bits;
+            for (int i = 0, at = 1 + count; i < count; i++) {
+                long[] bucket = candidates(first + i);
+                block[1 + i] = bucket.length;
+                for (long entry : bucket) {
+                    block[at] = (int) (entry >>> (Integer.SIZE + bits));
+                    block[entries + at++] = (int) entry;
+                }
+            }
+            blocks.add(block, ChunkFormat.INTEGERS, file);
         }
-        return out.flip();
+        return blocks.build().places();
     }
 
     /** The index with the result of {@link #write}. */
-    public static KeyIndex read(ByteBuffer in) {
+    public static KeyIndex read(ByteBuffer places, ChunkFile file) {
+        Paged<int[]> blocks = Paged.at(places, file, ChunkFormat.INTEGERS);
         Paged.Editor<long[]> buckets = Paged.<long[]>empty().edit();
         int size = 0;
-        while (in.hasRemaining()) {
-            int length = in.getInt();
-            long[] bucket = length == 0 ? NONE : new long[length];
-            in.asLongBuffer().get(bucket);
-            in.position(in.position() + Long.BYTES * length);
-            buckets.set(buckets.size(), bucket);
-            size += length;
+        for (int number = 0; number < blocks.size(); number++) {
+            int[] block = blocks.uncached(number);
+            int bits = block[0];
+            int count = Math.min(BLOCK, 1 << bits);
+            int entries = (block.length - 1 - count) / 2;
+            for (int i = 0, at = 1 + count; i < count; i++) {
+                long[] bucket = block[1 + i] == 0 ? NONE : new long[block[1 + i]];
+                for (int place = 0; place < bucket.length; place++, at++) {
+                    bucket[place] =
+                            entry((block[at] << bits) | buckets.size(), block[entries + at]);
+                }
+                buckets.set(buckets.size(), bucket);
+            }
+            size += entries;
         }
         return new KeyIndex(buckets.build(), size);
     }

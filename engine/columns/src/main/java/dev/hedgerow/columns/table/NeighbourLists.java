@@ -3,8 +3,8 @@ package dev.hedgerow.columns.table;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkFormat;
 import dev.hedgerow.columns.chunk.Footprint;
+import dev.hedgerow.columns.chunk.PackedIntegers;
 import java.nio.ByteBuffer;
-import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -265,59 +265,53 @@ record NeighbourLists(int nodes, int[] lists, int first, @Nullable DenseNode @Nu
             };
 
     /**
-     * Form in files, as integers: the number of nodes, {@code first}, the length of the array, the
-     * number of dense nodes, the array, and each dense node with its place, size and both lists.
+     * Form in files: {@code [4 B nodes][4 B first][4 B dense nodes]}, the {@linkplain
+     * PackedIntegers packed} array, and each dense node with its place and both lists.
      */
     static final ChunkFormat<NeighbourLists> FORMAT =
             new ChunkFormat<>() {
-                private static final int HEADER = 4;
+                private static final int HEADER = 3 * Integer.BYTES;
 
                 @Override
                 public ByteBuffer write(NeighbourLists chunk) {
-                    int words = HEADER + chunk.lists.length;
+                    int bytes = HEADER + PackedIntegers.bytesMax(chunk.lists.length);
                     int count = 0;
                     for (int node = 0; node < chunk.nodes; node++) {
                         DenseNode many = chunk.denseNode(node);
                         if (many != null) {
-                            words += 2 + 2 * many.size();
+                            bytes += Integer.BYTES + 2 * PackedIntegers.bytesMax(many.size());
                             count++;
                         }
                     }
-                    ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES * words);
-                    IntBuffer out = bytes.asIntBuffer();
-                    out.put(chunk.nodes).put(chunk.first).put(chunk.lists.length).put(count);
-                    out.put(chunk.lists);
+                    ByteBuffer out = ByteBuffer.allocate(bytes);
+                    out.putInt(chunk.nodes).putInt(chunk.first).putInt(count);
+                    PackedIntegers.write(chunk.lists, out);
                     for (int node = 0; node < chunk.nodes; node++) {
                         DenseNode many = chunk.denseNode(node);
                         if (many != null) {
-                            out.put(node).put(many.size());
-                            out.put(many.neighbours()).put(many.relationships());
+                            out.putInt(node);
+                            PackedIntegers.write(many.neighbours(), out);
+                            PackedIntegers.write(many.relationships(), out);
                         }
                     }
-                    return bytes;
+                    return out.flip();
                 }
 
                 @Override
-                public NeighbourLists read(ByteBuffer bytes, ChunkFile file) {
-                    IntBuffer in = bytes.asIntBuffer();
-                    int nodes = in.get();
-                    int first = in.get();
-                    int length = in.get();
-                    int count = in.get();
-                    int[] lists = array(in, length);
+                public NeighbourLists read(ByteBuffer in, ChunkFile file) {
+                    int nodes = in.getInt();
+                    int first = in.getInt();
+                    int count = in.getInt();
+                    int[] lists = PackedIntegers.read(in);
                     var dense = count == 0 ? null : new @Nullable DenseNode[nodes];
                     for (int i = 0; dense != null && i < count; i++) {
-                        int node = in.get();
-                        int size = in.get();
-                        dense[node] = DenseNode.of(array(in, size), array(in, size), 0, size);
+                        int node = in.getInt();
+                        int[] neighbours = PackedIntegers.read(in);
+                        dense[node] =
+                                DenseNode.of(
+                                        neighbours, PackedIntegers.read(in), 0, neighbours.length);
                     }
                     return new NeighbourLists(nodes, lists, first, dense);
-                }
-
-                private static int[] array(IntBuffer in, int length) {
-                    var array = new int[length];
-                    in.get(array);
-                    return array;
                 }
 
                 @Override

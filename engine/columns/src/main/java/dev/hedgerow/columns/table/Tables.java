@@ -33,8 +33,11 @@ public interface Tables {
     /** The same tables with all values in memory. */
     Tables inMemory();
 
-    /** Appends the directory of tables that have all their chunks in one file. */
-    void write(ByteArrayOutputStream directory);
+    /**
+     * Appends the directory of tables that have all their chunks in this file. The key indexes go
+     * to the file.
+     */
+    void write(ByteArrayOutputStream directory, ChunkFile file);
 
     /** The columns of the vectors that the node computes. */
     List<ComputedColumn> computed();

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of a file with tables: where the chunks are, and everything that always stays in
- * memory. It has sections with their lengths, in the order of the schema. Each type has its rows
+ * The directory of a file with tables: where the chunks are, and the small things that always stay
+ * in memory. It has sections with their lengths, in the order of the schema. Each type has its rows
  * and its columns, and then the key index or the lists of neighbours.
  */
 public final class TablesDirectory {
@@ -30,11 +30,11 @@ public final class TablesDirectory {
      *
      * @param tables which have all their chunks in one file
      */
-    public static void write(GraphTables tables, ByteArrayOutputStream out) {
+    public static void write(GraphTables tables, ByteArrayOutputStream out, ChunkFile file) {
         for (NodeTable table : tables.nodes()) {
             section(out, table.rows().write());
             columns(out, table.columns(), table.ids());
-            section(out, table.index().write());
+            section(out, table.index().write(file));
         }
         for (EdgeTable table : tables.edges()) {
             section(out, table.rows().write());
@@ -78,7 +78,7 @@ public final class TablesDirectory {
             Rows rows = Rows.read(section(in));
             List<Column> columns = columns(in, type.properties(), file);
             Column ids = type.hasGeneratedId() ? id(in, file) : null;
-            nodes.add(new NodeTable(type, rows, columns, ids, KeyIndex.read(section(in))));
+            nodes.add(new NodeTable(type, rows, columns, ids, KeyIndex.read(section(in), file)));
         }
         var edges = new ArrayList<EdgeTable>();
         for (EdgeType type : schema.edges()) {

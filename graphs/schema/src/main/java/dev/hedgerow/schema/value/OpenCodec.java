@@ -100,7 +100,7 @@ final class OpenCodec {
         return Tuple.of(floats.width() == Float.BYTES ? FLOATS : DOUBLES, bytes.array());
     }
 
-    private static Object value(@Nullable Object element) {
+    static Object value(@Nullable Object element) {
         if (!(element instanceof Tuple tagged)) {
             return Objects.requireNonNull(element);
         }

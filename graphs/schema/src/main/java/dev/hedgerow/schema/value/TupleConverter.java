@@ -68,6 +68,11 @@ public final class TupleConverter {
         }
     }
 
+    /** Decodes the value of one property of an open graph. */
+    public static Object openValue(Object element) {
+        return OpenCodec.value(element);
+    }
+
     /** Whether values of the type are stored without a conversion. */
     private static boolean isElement(Scalar type) {
         return switch (type) {
