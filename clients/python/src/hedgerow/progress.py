@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import sys
 import time
 from types import TracebackType
@@ -13,6 +14,7 @@ from .models import Progress
 _WIDTH = 24
 _DELAY = 0.5
 _INTERVAL = 0.1
+_ESTIMATE = 2.0
 
 
 class ProgressBar:
@@ -32,13 +34,25 @@ class ProgressBar:
         self._begun = time.monotonic()
         self._next = self._begun + _DELAY
         self._length = 0
+        self._step: tuple[str, float, float] | None = None
 
     def update(self, progress: Progress) -> None:
         """Shows the progress, at most ten times a second."""
         now = time.monotonic()
         if self._shown and now >= self._next:
             self._next = now + _INTERVAL
-            self._write(plain(f"{self._title}  {_text(progress)}  {now - self._begun:.0f} s"))
+            times = f"{now - self._begun:.0f} s{self._remaining(progress, now)}"
+            self._write(plain(f"{self._title}  {_text(progress)}  {times}"))
+
+    def _remaining(self, progress: Progress, now: float) -> str:
+        """Extrapolates the rate of the step that the unit names."""
+        share = progress.done / progress.total if progress.total else 0.0
+        if self._step is None or self._step[0] != progress.unit:
+            self._step = (progress.unit, now, share)
+        _, begun, first = self._step
+        if now - begun < _ESTIMATE or not first < share < 1:
+            return ""
+        return f", {math.ceil((now - begun) * (1 - share) / (share - first))} s left"
 
     def _write(self, line: str) -> None:
         self._output.write("\r" + line.ljust(self._length))
@@ -62,9 +76,10 @@ class ProgressBar:
 
 def _text(progress: Progress) -> str:
     done = f"{progress.done:,}"
+    unit = ", ".join(filter(None, (progress.unit, progress.text)))
     if not progress.total:
-        return f"{done} {progress.unit}".rstrip()
+        return f"{done} {unit}".rstrip()
     part = min(1.0, progress.done / progress.total)
     full = round(part * _WIDTH)
     bar = "█" * full + "░" * (_WIDTH - full)
-    return f"{bar} {part:4.0%}  {done} of {progress.total:,} {progress.unit}".rstrip()
+    return f"{bar} {part:4.0%}  {done} of {progress.total:,} {unit}".rstrip()

@@ -13,6 +13,7 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -90,17 +90,14 @@ public final class LoadResource {
 
     private WriteResult load(Call call, LoadInGraph request, Inputs inputs, Progress progress) {
         Principal principal = call.principal();
-        var read = new AtomicLong();
+        var events = new LoadEvents(progress, inputs.sources(), engine.environment().clock());
         var load =
                 new Load(
                         Parameters.branch(inputs.field("on").or(request::on)),
                         inputs.sources(),
                         inputs.field("message").or(request::message).orElse(""),
                         call.key(),
-                        (count, bytes) -> {
-                            read.set(count);
-                            progress.report(count, 0, "rows", bytes + " bytes read");
-                        },
+                        events,
                         inputs.field("mode")
                                 .or(request::mode)
                                 .map(LoadResource::mode)
@@ -109,7 +106,7 @@ public final class LoadResource {
         boolean preview = inputs.field("preview").map(LoadResource::bool).orElse(request.preview());
         WriteResult result =
                 preview ? preview(principal, graph, load) : load(principal, graph, load);
-        return result.withRead(read.get());
+        return result.withRead(events.rowsRead());
     }
 
     /** Loads inputs as one atomic commit. */
@@ -151,17 +148,7 @@ public final class LoadResource {
         return queries.withMemory(
                 principal.account(),
                 account -> {
-                    long[] reserved = {0};
-                    LoadRequest.Progress progress =
-                            (rows, bytes) -> {
-                                long more = Math.min(max, BUFFER_FACTOR * bytes) - reserved[0];
-                                if (more > 0) {
-                                    account.reserve(more);
-                                    reserved[0] += more;
-                                }
-                                read.accept(rows);
-                                load.progress().at(rows, bytes);
-                            };
+                    var progress = new Charge(account, max, read, load.progress());
                     try {
                         return account.bind(
                                 () -> work.apply(request(principal, graph, load, progress)));
@@ -170,6 +157,43 @@ public final class LoadResource {
                         load.sources().forEach(RowSource::close);
                     }
                 });
+    }
+
+    /** Reserves memory as the input grows, and passes the progress on. */
+    private static final class Charge implements LoadRequest.Progress {
+        private final ResourceAccount account;
+        private final long max;
+        private final LongConsumer operation;
+        private final LoadRequest.Progress caller;
+        private long reserved;
+
+        Charge(
+                ResourceAccount account,
+                long max,
+                LongConsumer operation,
+                LoadRequest.Progress caller) {
+            this.account = account;
+            this.max = max;
+            this.operation = operation;
+            this.caller = caller;
+        }
+
+        @Override
+        public void at(long rows, long bytes) {
+            long more = Math.min(max, BUFFER_FACTOR * bytes) - reserved;
+            if (more > 0) {
+                account.reserve(more);
+                reserved += more;
+            }
+            operation.accept(rows);
+            caller.at(rows, bytes);
+        }
+
+        @Override
+        public void written(long rows, long total, long bytes) {
+            operation.accept(total);
+            caller.written(rows, total, bytes);
+        }
     }
 
     private LoadRequest request(

@@ -1,6 +1,8 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.files.BatchSource;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
@@ -15,6 +17,7 @@ import dev.hedgerow.schema.OpenRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +54,14 @@ final class RetiredIdGuard {
         return sources.stream().<RowSource>map(each -> new Checked(each, mode)).toList();
     }
 
-    private boolean isGuarded(Row row) {
-        if (!(row instanceof Row.NodeRow node && node.type().equals(OpenRow.RETIRED))) {
+    private boolean isGuarded(RowSource.Part part) {
+        String type =
+                switch (part) {
+                    case Row.NodeRow node -> node.type();
+                    case RowBatch batch when !batch.isOfEdges() -> batch.type();
+                    default -> "";
+                };
+        if (!type.equals(OpenRow.RETIRED)) {
             return false;
         }
         if (allowsAll == null) {
@@ -81,7 +90,7 @@ final class RetiredIdGuard {
         }
     }
 
-    private final class Checked implements RowSource {
+    private final class Checked extends BatchSource {
         private final RowSource source;
         private final LoadRequest.Mode mode;
 
@@ -91,13 +100,22 @@ final class RetiredIdGuard {
         }
 
         @Override
-        public Optional<Row> next() {
+        public Optional<Part> nextPart() {
             while (true) {
-                Optional<Row> row = source.next();
-                row.ifPresent(RetiredIdGuard.this::check);
+                Optional<Part> part = source.nextPart();
+                if (part.isEmpty() || !isGuarded(part.get())) {
+                    return part;
+                }
+                switch (part.get()) {
+                    case Row row -> check(row);
+                    case RowBatch batch ->
+                            IntStream.range(0, batch.size())
+                                    .mapToObj(batch::row)
+                                    .forEach(RetiredIdGuard.this::check);
+                }
                 // with one row of the type, a sync would delete the others
-                if (mode != LoadRequest.Mode.SYNC || row.isEmpty() || !isGuarded(row.get())) {
-                    return row;
+                if (mode != LoadRequest.Mode.SYNC) {
+                    return part;
                 }
             }
         }

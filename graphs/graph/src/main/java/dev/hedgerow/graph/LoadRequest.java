@@ -56,12 +56,22 @@ public record LoadRequest(
     @FunctionalInterface
     public interface Progress {
         /**
-         * Receives the progress while rows are read. The commit follows the last call.
+         * Receives the progress while rows are read.
          *
          * @param rows the rows read so far, from all inputs
          * @param bytes the bytes read so far, from all inputs
          */
         void at(long rows, long bytes);
+
+        /**
+         * Receives the progress of a large load while it checks and writes its rows. By default,
+         * this repeats the last report of reading.
+         *
+         * @param bytes of all inputs
+         */
+        default void written(long rows, long total, long bytes) {
+            at(total, bytes);
+        }
     }
 
     /** How a load treats rows without an explicit operation. */

@@ -85,7 +85,7 @@ class LoadTest {
                                     TestGraph.of(3_376, 0, 0),
                                     "Route",
                                     TestGraph.of(5_366, 0, 0)));
-            assertThat(progress).hasSize(9).isSorted().endsWith(8_742L);
+            assertThat(progress).hasSizeGreaterThan(2).isSorted().endsWith(8_742L);
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 9)).hasSize(2);
             try (GraphView view = test.graph.view(ViewAddress.MAIN)) {
                 assertThat(view.nodes(view.schema().node("Airport").orElseThrow()))

@@ -1,9 +1,10 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.schema.Schema;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * What the files of a {@link GraphFormat} become: an open graph.
@@ -12,7 +13,7 @@ import java.util.Map;
  * @param labels the number of nodes that have each
  * @param types the number of relationships that have each
  * @param notes what the graph keeps differently from the files
- * @param rows JSONL, for a load
+ * @param sources opens the rows for a load
  */
 public record GraphRows(
         String format,
@@ -22,9 +23,4 @@ public record GraphRows(
         Map<String, Long> types,
         List<String> notes,
         Schema schema,
-        Path rows) {
-    /** The file for the rows in a folder. */
-    public static Path file(Path folder) {
-        return folder.resolve("graph.jsonl");
-    }
-}
+        Supplier<List<RowSource>> sources) {}

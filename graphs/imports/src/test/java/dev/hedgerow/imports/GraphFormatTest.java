@@ -3,9 +3,10 @@ package dev.hedgerow.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -13,6 +14,7 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.Values;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Writer;
@@ -25,12 +27,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,18 +103,33 @@ final class GraphFormatTest {
                         format.read(files, _ -> Optional.empty(), folder, InputFile.Progress.NONE));
     }
 
+    /** The properties of a row, as an export would give them. */
+    private static String json(Map<String, @Nullable Object> row) {
+        return String.valueOf(
+                JsonTree.parse(
+                                RowWriter.json(
+                                        Objects.requireNonNull(
+                                                Values.toJson(row.get("properties"), false))))
+                        .orElseThrow()
+                        .root());
+    }
+
     /** A line for each node, and one for each relationship with its ends. */
     private static String text(GraphRows graph) {
         var nodes = new HashMap<Object, String>();
         var edges = new ArrayList<Row.EdgeRow>();
-        try (RowSource rows = JsonLines.open(graph.rows())) {
-            for (Row row = rows.next().orElse(null); row != null; row = rows.next().orElse(null)) {
-                if (row instanceof Row.NodeRow node) {
-                    nodes.put(
-                            node.values().get("id"),
-                            "" + node.values().get("labels") + node.values().get("properties"));
-                } else {
-                    edges.add((Row.EdgeRow) row);
+        for (RowSource source : graph.sources().get()) {
+            try (RowSource rows = source) {
+                for (Row row = rows.next().orElse(null);
+                        row != null;
+                        row = rows.next().orElse(null)) {
+                    if (row instanceof Row.NodeRow node) {
+                        nodes.put(
+                                node.values().get("id"),
+                                node.values().get("labels") + json(node.values()));
+                    } else {
+                        edges.add((Row.EdgeRow) row);
+                    }
                 }
             }
         }
@@ -121,7 +140,7 @@ final class GraphFormatTest {
                                         .formatted(
                                                 nodes.get(each.from().getFirst()),
                                                 each.values().get("type"),
-                                                each.values().get("properties"),
+                                                json(each.values()),
                                                 nodes.get(each.to().getFirst())));
         return Stream.concat(nodes.values().stream().sorted(), arrows.sorted())
                 .map(line -> line.replace("\n", "\\n") + "\n")

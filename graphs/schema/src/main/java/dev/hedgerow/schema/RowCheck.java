@@ -1,14 +1,17 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.PropertyValidator;
 import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.TupleWriter;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,6 +135,33 @@ public final class RowCheck {
             }
         }
         return withSizes(values, place, violations);
+    }
+
+    /**
+     * Checks the values of one property in a batch of rows.
+     *
+     * @param refused gets the rows for which {@link #check} has the problems
+     */
+    public ElementVector check(Property property, ValueVector raw, BitSet refused) {
+        return new ElementVector(
+                raw, Objects.requireNonNull(columns.get(property.name()))::write, refused);
+    }
+
+    /** The same for generated ids, which can be null. Rows with unusual ones are refused too. */
+    public static ElementVector ids(ValueVector raw, BitSet refused) {
+        return new ElementVector(raw, RowCheck::id, refused);
+    }
+
+    private static boolean id(ValueVector raw, int row, TupleWriter out) {
+        if (raw.kind(row) == ValueVector.Kind.TEXT) {
+            out.text(raw.text(), raw.textFrom(row), raw.textTo(row));
+            int bytes = raw.textTo(row) - raw.textFrom(row);
+            return bytes > 0 && bytes <= ID_MAX;
+        }
+        if (raw.kind(row) == ValueVector.Kind.INTEGER) {
+            out.element(Long.toString(raw.integer(row)));
+        }
+        return raw.isNull(row) || raw.kind(row) == ValueVector.Kind.INTEGER;
     }
 
     /**

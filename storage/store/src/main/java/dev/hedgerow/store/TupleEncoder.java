@@ -4,7 +4,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -82,6 +81,18 @@ public final class TupleEncoder {
         return length;
     }
 
+    byte[] buffer() {
+        return out;
+    }
+
+    void clear() {
+        length = 0;
+    }
+
+    void text(byte[] utf8, int from, int to) {
+        escaped(STRING, utf8, from, to);
+    }
+
     void beginNested() {
         put(TUPLE);
     }
@@ -96,12 +107,15 @@ public final class TupleEncoder {
         }
     }
 
-    private void element(@Nullable Object element) {
+    void element(@Nullable Object element) {
         switch (element) {
             case null -> put(NULL);
             case Boolean flag -> put(flag ? TRUE : FALSE);
-            case byte[] bytes -> escaped(BYTES, bytes);
-            case String text -> escaped(STRING, text.getBytes(StandardCharsets.UTF_8));
+            case byte[] bytes -> escaped(BYTES, bytes, 0, bytes.length);
+            case String text -> {
+                byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+                text(utf8, 0, utf8.length);
+            }
             case Tuple nested -> {
                 beginNested();
                 tuple(nested);
@@ -116,11 +130,7 @@ public final class TupleEncoder {
                 put(STAMP);
                 eight(commitTimestamp.value());
             }
-            case Double number -> {
-                put(DOUBLE);
-                long bits = Double.doubleToLongBits(number);
-                eight(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
-            }
+            case Double number -> real(number);
             case Long number -> integer(number);
             case BigInteger number -> big(number);
             default -> {
@@ -134,7 +144,7 @@ public final class TupleEncoder {
         }
     }
 
-    private void integer(long number) {
+    void integer(long number) {
         if (number == Long.MIN_VALUE) {
             big(BigInteger.valueOf(number));
             return;
@@ -170,18 +180,22 @@ public final class TupleEncoder {
         return bytes[0] == 0 ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes;
     }
 
-    private void escaped(byte tag, byte[] bytes) {
+    void real(double number) {
+        put(DOUBLE);
+        long bits = Double.doubleToLongBits(number);
+        eight(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
+    }
+
+    private void escaped(byte tag, byte[] bytes, int from, int to) {
         put(tag);
-        room(bytes.length + 1);
-        int begin = 0;
-        for (int i = zero(bytes, 0, bytes.length);
-                i < bytes.length;
-                i = zero(bytes, begin, bytes.length)) {
+        room(to - from + 1);
+        int begin = from;
+        for (int i = zero(bytes, from, to); i < to; i = zero(bytes, begin, to)) {
             raw(bytes, begin, i + 1);
             put(0xff);
             begin = i + 1;
         }
-        raw(bytes, begin, bytes.length);
+        raw(bytes, begin, to);
         put(0);
     }
 
@@ -206,7 +220,7 @@ public final class TupleEncoder {
 
     private void eight(long value) {
         room(8);
-        ByteBuffer.wrap(out, length, 8).putLong(value);
+        WORDS.set(out, length, Long.reverseBytes(value));
         length += 8;
     }
 

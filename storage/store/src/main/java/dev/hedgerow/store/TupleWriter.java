@@ -1,6 +1,8 @@
 package dev.hedgerow.store;
 
-/** Builds an encoded tuple from parts that are already encoded. */
+import org.jspecify.annotations.Nullable;
+
+/** Builds an encoded tuple element by element, or from parts that are already encoded. */
 public final class TupleWriter {
     private final TupleEncoder out = new TupleEncoder();
 
@@ -23,6 +25,34 @@ public final class TupleWriter {
 
     public void encoded(byte[] elements, int from, int to) {
         out.raw(elements, from, to);
+    }
+
+    public void integer(long number) {
+        out.integer(number);
+    }
+
+    public void real(double number) {
+        out.real(number);
+    }
+
+    /** Appends a string from its UTF-8. */
+    public void text(byte[] utf8, int from, int to) {
+        out.text(utf8, from, to);
+    }
+
+    /** Appends an element of one of the types that a {@link Tuple} holds. */
+    public void element(@Nullable Object element) {
+        out.element(element);
+    }
+
+    /** Appends a range of what another writer has encoded. */
+    public void encoded(TupleWriter other, int from, int to) {
+        out.raw(other.out.buffer(), from, to);
+    }
+
+    /** Starts the next tuple. */
+    public void clear() {
+        out.clear();
     }
 
     public byte[] bytes() {

@@ -216,8 +216,7 @@ public final class RowCommands {
 
             @Override
             public void working(Operation.Progress progress) {
-                String figures = TextFormat.count(progress.done()) + " " + progress.unit();
-                progressBar.show("loading", progress.done(), progress.total().orElse(0L), figures);
+                progressBar.show(progress);
             }
         };
     }

@@ -1,11 +1,13 @@
 package dev.hedgerow.cli.terminal;
 
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.kernel.Clock;
 import java.time.Duration;
 
 /** A progress bar on standard error. It is printed only on a terminal. */
 public final class ProgressBar implements AutoCloseable {
     private static final long PAUSE_NANOS = Duration.ofMillis(80).toNanos();
+    private static final long ESTIMATE_NANOS = Duration.ofSeconds(2).toNanos();
     private static final int CELLS = 28;
     private static final Styled ERASE = new Styled("\r\u001b[K");
 
@@ -14,13 +16,22 @@ public final class ProgressBar implements AutoCloseable {
     private long drawnNanos;
     private boolean drawn;
 
+    /** The current step, and the time and the share of it at its first report. */
+    private String step = "";
+
+    private long stepNanos;
+    private double stepShare;
+
     public ProgressBar(Terminal terminal, Clock clock) {
         this.terminal = terminal;
         this.clock = clock;
         this.drawnNanos = clock.nanos() - PAUSE_NANOS;
     }
 
-    /** Draws the bar, at a limited rate. A total of 0 is unknown. */
+    /**
+     * Draws the bar, at a limited rate, with the remaining time of the step that has the label. A
+     * total of 0 is unknown.
+     */
     public void show(String label, long done, long total, String figures) {
         long now = clock.nanos();
         if (!terminal.liveErr() || now - drawnNanos < PAUSE_NANOS) {
@@ -33,12 +44,41 @@ public final class ProgressBar implements AutoCloseable {
             int full = Math.clamp(done * CELLS / total, 0, CELLS);
             long percent = Math.clamp(done * 100 / total, 0, 100);
             String cells = "█".repeat(full) + "░".repeat(CELLS - full);
-            bar = "  %s %3d%%".formatted(cells, percent);
+            bar =
+                    " %s %3d%%".formatted(cells, percent)
+                            + remaining(label, (double) done / total, now);
         }
         String line = label + bar + "  " + figures;
         terminal.err()
                 .print(ERASE.then(TextFormat.cut(TextFormat.plain(line), terminal.errWidth() - 1)));
         terminal.err().flush();
+    }
+
+    /** Extrapolates the rate of the step, once that means something. */
+    private String remaining(String label, double share, long now) {
+        if (!label.equals(step)) {
+            step = label;
+            stepNanos = now;
+            stepShare = share;
+        }
+        if (now - stepNanos < ESTIMATE_NANOS || share <= stepShare || share >= 1) {
+            return "";
+        }
+        long seconds =
+                (long) Math.ceil((now - stepNanos) / 1e9 * (1 - share) / (share - stepShare));
+        return seconds < 60
+                ? " %d s left".formatted(seconds)
+                : " %s left".formatted(TextFormat.duration(Duration.ofSeconds(seconds)));
+    }
+
+    /** Draws the progress that a node reports. Its unit names the step. */
+    public void show(Operation.Progress progress) {
+        show(
+                progress.unit(),
+                progress.done(),
+                progress.total().orElse(0L),
+                TextFormat.count(progress.done())
+                        + (progress.text().isEmpty() ? "" : ", " + progress.text()));
     }
 
     /** Erases the bar, which can be drawn again. */

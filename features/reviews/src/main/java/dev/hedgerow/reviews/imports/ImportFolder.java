@@ -1,5 +1,7 @@
 package dev.hedgerow.reviews.imports;
 
+import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.GraphRows;
@@ -70,7 +72,7 @@ final class ImportFolder implements AutoCloseable {
     }
 
     /** What a load needs of a proposal. The rest holds much memory. */
-    record Converted(Schema schema, List<Path> rows) {}
+    record Converted(Schema schema, Supplier<List<RowSource>> sources) {}
 
     static HedgerowException missing() {
         return HedgerowException.of(
@@ -248,7 +250,11 @@ final class ImportFolder implements AutoCloseable {
                                 Optional.of(export));
                 made = Proposal.of(all, schema, update, rows);
             }
-            proposal = Optional.of(new Converted(made.schema(), made.rows()));
+            proposal =
+                    Optional.of(
+                            new Converted(
+                                    made.schema(),
+                                    () -> made.rows().stream().map(JsonLines::open).toList()));
             return made;
         });
     }
@@ -271,7 +277,7 @@ final class ImportFolder implements AutoCloseable {
     GraphRows proposeGraph(BiFunction<List<Path>, Path, GraphRows> reader) {
         return convert(rows -> {
             GraphRows made = reader.apply(paths(), rows);
-            proposal = Optional.of(new Converted(made.schema(), List.of(made.rows())));
+            proposal = Optional.of(new Converted(made.schema(), made.sources()));
             return made;
         });
     }

@@ -8,7 +8,6 @@ import dev.hedgerow.core.GraphResource;
 import dev.hedgerow.core.LoadResource;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.SchemaResource;
-import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.LoadRequest;
@@ -19,14 +18,9 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
 /**
@@ -168,15 +162,8 @@ final class ImportLoad {
 
     private WriteResult load(
             ImportFolder.Converted proposal, String branch, LongConsumer progress) {
-        List<RowSource> sources = new ArrayList<>();
+        List<RowSource> sources = proposal.sources().get();
         try {
-            for (Path file : proposal.rows()) {
-                sources.add(
-                        JsonLines.of(
-                                Files.newInputStream(file),
-                                String.valueOf(file.getFileName()),
-                                OptionalLong.of(Files.size(file))));
-            }
             var load =
                     new LoadResource.Load(
                             branch,
@@ -190,8 +177,6 @@ final class ImportLoad {
                             },
                             LoadRequest.Mode.MERGE);
             return core.loads().load(principal, request.graph(), load);
-        } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The converted rows cannot be read");
         } finally {
             sources.forEach(RowSource::close);
         }

@@ -9,6 +9,7 @@ import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.embeddings.Models;
+import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -113,7 +114,9 @@ final class ScriptSandbox implements Access {
                                         sandbox.cancellation,
                                         () ->
                                                 sandbox.run(
-                                                        scripts, progress, GraphRows.file(folder)));
+                                                        scripts,
+                                                        progress,
+                                                        folder.resolve("export.jsonl")));
                     } finally {
                         DurableFiles.delete(data);
                     }
@@ -167,7 +170,7 @@ final class ScriptSandbox implements Access {
                     counts("MATCH ()-[r]->() RETURN type(r), count(*)"),
                     notes,
                     view.schema(),
-                    file);
+                    () -> List.of(JsonLines.open(file)));
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The rows of the script cannot be written");
         }

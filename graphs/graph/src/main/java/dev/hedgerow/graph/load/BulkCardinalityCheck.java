@@ -27,6 +27,7 @@ public final class BulkCardinalityCheck implements AutoCloseable {
 
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
+    private final Places places;
     private final Consumer<Violation> violations;
 
     private final Map<DegreeLimit, Integer> numbers = new HashMap<>();
@@ -40,6 +41,16 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             RowMapper rowMapper,
             LoadRequest.Limits limits,
             Consumer<Violation> violations) {
+        this(branchOverlay, rowMapper, limits, violations, new Places());
+    }
+
+    BulkCardinalityCheck(
+            BranchOverlay branchOverlay,
+            RowMapper rowMapper,
+            LoadRequest.Limits limits,
+            Consumer<Violation> violations,
+            Places places) {
+        this.places = places;
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
         this.violations = violations;
@@ -59,7 +70,7 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             byte[] node,
             long inserted,
             long deleted,
-            String place) {
+            byte[] place) {
         if (inserted + deleted == 0) {
             return;
         }
@@ -83,12 +94,12 @@ public final class BulkCardinalityCheck implements AutoCloseable {
         for (Entry entry : branchOverlay.scan(space -> space.rows(limit.end()))) {
             byte[] node = GraphKeys.node(entry.key()).key().encode();
             if (check.exists(node)) {
-                add(limit, node, 0, LoadedRow.MERGE_PLACE);
+                add(limit, node, 0, LoadedRow.mergePlace());
             }
         }
     }
 
-    private void add(DegreeLimit limit, byte[] node, long change, String place) {
+    private void add(DegreeLimit limit, byte[] node, long change, byte[] place) {
         if (numbers.putIfAbsent(limit, checked.size()) == null) {
             checked.add(limit);
         }
@@ -120,9 +131,13 @@ public final class BulkCardinalityCheck implements AutoCloseable {
                 next = sorted.peek();
             }
             Tuple key = Tuple.decode(first.key());
-            String place = Tuple.decode(first.value()).string(1);
+            byte[] place = Tuple.decode(first.value()).bytes(1);
             checked.get((int) key.number(0))
-                    .check(branchOverlay, key.tuple(1), change, () -> place)
+                    .check(
+                            branchOverlay,
+                            key.tuple(1),
+                            change,
+                            () -> places.decode(place, 0, place.length))
                     .ifPresent(violations);
         }
     }

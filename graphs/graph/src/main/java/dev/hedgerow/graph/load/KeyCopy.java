@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.SchemaMigrationResult;
@@ -92,8 +93,13 @@ public final class KeyCopy {
                                 stored,
                                 target,
                                 limits,
-                                Optional.empty(),
-                                written -> progress.at((total + written) / 2, total),
+                                new LoadWriter.Input(
+                                        new Places(),
+                                        Optional.empty(),
+                                        steps ->
+                                                progress.at(
+                                                        (total + Math.min(steps, total)) / 2,
+                                                        total)),
                                 problems)) {
             for (Copy copy : copies.values()) {
                 for (Entry entry : stored.scan(space -> space.rows(copy.before()))) {
@@ -130,7 +136,12 @@ public final class KeyCopy {
             // nodes are copied before edges, so all ends have valid keys
             sorter.add(
                     LoadedRow.key(ref(copy, old, row)),
-                    LoadedRow.inserted(place, copy.after().encode(row)));
+                    LoadedRow.value(
+                            RowOperation.INSERT,
+                            Places.encode(place),
+                            false,
+                            true,
+                            copy.after().encode(row)));
         }
     }
 

@@ -18,7 +18,6 @@ import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -35,15 +34,14 @@ import org.jspecify.annotations.Nullable;
  * BulkUniqueCheck}). So memory does not depend on the number of rows.
  */
 final class LoadWriter implements AutoCloseable {
-    /** The number of rows between two progress reports. */
+    /** The number of steps between two progress reports. */
     private static final int STRIDE = 10_000;
 
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final LoadRequest.Limits limits;
-    private final Optional<String> sync;
-    private final LongConsumer progress;
+    private final Input input;
     private final LoadViolations violations;
     private final LoadedNodes nodes;
     private final BulkUniqueCheck uniques;
@@ -56,36 +54,44 @@ final class LoadWriter implements AutoCloseable {
     private final ExternalSorter retired;
 
     private List<String> outdated = List.of();
-    private long written;
+    private long steps;
+
+    /**
+     * What the writer needs of a load besides its rows.
+     *
+     * @param sync the source location for stored rows that the load lacks, which are deleted; empty
+     *     if they stay
+     * @param progress gets the number of steps: one for each row, and one more for a new or deleted
+     *     edge
+     */
+    record Input(Places places, Optional<String> sync, LongConsumer progress) {}
 
     /**
      * @param target receives the changes
-     * @param sync the source location for stored rows that the load lacks, which are deleted; empty
-     *     if they stay
      */
     LoadWriter(
             BulkLoadSink target,
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
             LoadRequest.Limits limits,
-            Optional<String> sync,
-            LongConsumer progress,
+            Input input,
             LoadViolations violations) {
         this.target = target;
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
         this.limits = limits;
-        this.sync = sync;
-        this.progress = progress;
+        this.input = input;
         this.violations = violations;
         nodes = new LoadedNodes(limits.folder());
         uniques = new BulkUniqueCheck(branchOverlay, rowMapper, limits, violations);
-        degrees = new BulkCardinalityCheck(branchOverlay, rowMapper, limits, violations::add);
+        degrees =
+                new BulkCardinalityCheck(
+                        branchOverlay, rowMapper, limits, violations::add, input.places());
         puts =
                 new IndexedRowWriter(
                         target, branchOverlay, uniques, rowMapper.pending(), violations::add);
         incoming = new ExternalSorter(limits.folder(), limits.partBytes());
-        types = LoadedTypes.of(branchOverlay, rowMapper);
+        types = LoadedTypes.of(branchOverlay, rowMapper, input.places());
         retired = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
@@ -96,7 +102,8 @@ final class LoadWriter implements AutoCloseable {
      */
     void write(Iterator<KeyedBytes> sorted) {
         try (var loaded =
-                new LoadedRows(sorted, branchOverlay, rowMapper, limits, sync, violations)) {
+                new LoadedRows(
+                        sorted, branchOverlay, rowMapper, limits, input.sync(), violations)) {
             for (LoadedType type : types.nodes()) {
                 for (var next = loaded.peek(type); next != null; next = loaded.peek(type)) {
                     Change.Kind kind = put(loaded.take(next));
@@ -134,15 +141,19 @@ final class LoadWriter implements AutoCloseable {
         return types.deltas(branchOverlay.space());
     }
 
+    private void step() {
+        if (++steps % STRIDE == 0) {
+            input.progress().accept(steps);
+        }
+    }
+
     /**
      * Writes a row with its indexes, if it changes.
      *
      * @return whether the row is new, exists before and after, or is deleted
      */
     private Change.Kind put(Found found) {
-        if (++written % STRIDE == 0) {
-            progress.accept(written);
-        }
+        step();
         TypeRowCodec type = found.row().type().rows();
         boolean isNew = found.before().isEmpty();
         if (rowMapper.schema().isOpen() && type.type().name().equals(OpenRow.RETIRED)) {
@@ -158,15 +169,14 @@ final class LoadWriter implements AutoCloseable {
         }
         Change.Kind kind = isNew ? Change.Kind.INSERTED : Change.Kind.UPDATED;
         LoadedRow row = whole(found);
-        byte[] stored = row.row();
-        if (!isNew && Arrays.equals(found.before().get().value(), stored)) {
+        if (!isNew && Arrays.equals(found.before().get().value(), row.row())) {
             return kind;
         }
         if (isNew && puts.isPlain(type)) {
             puts.plain(row, kind);
             return kind;
         }
-        Map<Integer, Object> after = type.decode(stored);
+        Map<Integer, Object> after = type.decode(row.row());
         Map<Integer, Object> before =
                 found.before().map(entry -> type.decode(entry.value())).orElse(null);
         if (!after.equals(before)) {
@@ -182,11 +192,11 @@ final class LoadWriter implements AutoCloseable {
      */
     private LoadedRow whole(Found found) {
         LoadedRow row = found.row();
-        if (!row.isPart()) {
+        if (!row.isPart() || (row.isComplete() && found.before().isEmpty())) {
             return row;
         }
         TypeRowCodec type = row.type().rows();
-        Map<Integer, @Nullable Object> given = type.decodePart(row.row());
+        Map<Integer, @Nullable Object> given = row.given();
         if (found.before().isPresent()) {
             byte[] before = found.before().get().value();
             return row.whole(
@@ -280,7 +290,7 @@ final class LoadWriter implements AutoCloseable {
                 next = loaded.peek(type);
             }
             if (exists) {
-                degrees.add(edgeType, true, from, fresh, deleted, first.place());
+                degrees.add(edgeType, true, from, fresh, deleted, first.placeText());
             }
         }
     }
@@ -306,6 +316,7 @@ final class LoadWriter implements AutoCloseable {
                 long fresh = 0;
                 long deleted = 0;
                 while (next != null && next.isOf(type) && first.entersWhere(next, type)) {
+                    step();
                     Key entry = prefix.with(next.key(), 0, next.key().length);
                     switch (next.kind()) {
                         case DELETED -> {
@@ -319,7 +330,10 @@ final class LoadWriter implements AutoCloseable {
                         case UPDATED -> {}
                     }
                     if (!exists && next.kind() != Change.Kind.DELETED) {
-                        missing(next.edge(), false, next.place());
+                        missing(
+                                next.edge(),
+                                false,
+                                input.places().decode(next.place(), 0, next.place().length));
                     }
                     next = EdgeByTarget.read(sorted);
                 }
@@ -375,8 +389,8 @@ final class LoadWriter implements AutoCloseable {
             return LoadedRow.edgeByTarget(key);
         }
 
-        String place() {
-            return new String(value, 1, value.length - 1, StandardCharsets.UTF_8);
+        byte[] place() {
+            return Arrays.copyOfRange(value, 1, value.length);
         }
     }
 

@@ -3,7 +3,6 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.schema.EntityType;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -43,8 +42,8 @@ public final class LoadedNodes implements AutoCloseable {
             return value[0] == GONE;
         }
 
-        String place() {
-            return new String(value, 1, value.length - 1, StandardCharsets.UTF_8);
+        byte[] place() {
+            return Arrays.copyOfRange(value, 1, value.length);
         }
 
         boolean isBefore(byte[] other) {

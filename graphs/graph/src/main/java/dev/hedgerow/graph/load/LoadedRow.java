@@ -10,12 +10,16 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.TupleWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * A row of a bulk load or large merge between parsing and writing. Records are sorted with nodes
  * before edges, by type and key; edges by source first. The part of the key after the type equals
  * the stored key, so most rows are written without decoding.
+ *
+ * <p>A value is {@code [flags][2 B length][place][version][numbers][stored row]}. Only a row with a
+ * condition has a version, and only a part of a row the tuple with the numbers of its properties.
  */
 public final class LoadedRow {
     private static final int HEAD = 3;
@@ -32,6 +39,12 @@ public final class LoadedRow {
     private static final int PART = 4;
     private static final int GOES = 8;
     private static final int VERSION = 16;
+    private static final int COMPLETE = 32;
+
+    // The result of a merge is in the other bits of the flags.
+    private static final byte INSERTED = 0x40;
+    private static final byte UPDATED = (byte) 0x80;
+    private static final byte DELETED = (byte) 0xc0;
 
     /** The place of a row that comes from a merge, in violations. */
     public static final String MERGE_PLACE = "merge";
@@ -48,6 +61,11 @@ public final class LoadedRow {
         this.value = value;
     }
 
+    /** {@link #MERGE_PLACE}, encoded. The caller must not modify it. */
+    public static byte[] mergePlace() {
+        return MERGE;
+    }
+
     public static byte[] key(Ref ref) {
         return switch (ref) {
             case NodeRef node -> Tuple.of(LoadedType.NODE, node.type()).with(node.key()).encode();
@@ -61,28 +79,52 @@ public final class LoadedRow {
     /** The value of a row of a load. A row that has every property is stored as a complete row. */
     static byte[] value(TypedRow typed, TypeRowCodec type) {
         Map<Integer, @Nullable Object> given = typed.content().given();
-        int demand =
-                switch (typed.op()) {
-                    case INSERT -> ABSENT;
-                    case UPDATE -> PRESENT;
-                    case DELETE -> PRESENT | GOES;
-                    case DEFAULT, UPSERT, MERGE -> 0;
-                };
-        boolean changes = typed.op() == RowOperation.MERGE || typed.op() == RowOperation.UPDATE;
+        byte[] place = Places.encode(typed.place());
         if (typed.op() == RowOperation.DELETE) {
-            return value(demand, typed.place(), typed.ifVersion(), BranchOverlay.TOMBSTONE);
+            return value(PRESENT | GOES, place, typed.ifVersion(), BranchOverlay.TOMBSTONE);
         }
-        boolean part = changes && given.size() < type.type().properties().size();
+        byte[] row = type.encode(TypedRow.over(Map.of(), given));
+        if (!isPart(typed.op(), given.size(), type.type())) {
+            return value(demand(typed.op()), place, typed.ifVersion(), row);
+        }
+        var part = new TupleWriter();
+        part.element(Tuple.ofAll(List.copyOf(given.keySet())));
+        part.encoded(row, 0, row.length);
+        return value(demand(typed.op()) | PART, place, typed.ifVersion(), part.bytes());
+    }
+
+    /**
+     * The value of a row that is encoded already.
+     *
+     * @param isPart whether the content begins with the numbers of its properties
+     * @param isComplete whether the content also has all that a new row gets for the other
+     *     properties
+     */
+    static byte[] value(
+            RowOperation op, byte[] place, boolean isPart, boolean isComplete, byte[] content) {
         return value(
-                part ? demand | PART : demand,
-                typed.place(),
-                typed.ifVersion(),
-                part ? type.encodePart(given) : type.encode(TypedRow.over(Map.of(), given)));
+                demand(op) | (isPart ? PART : 0) | (isComplete ? COMPLETE : 0),
+                place,
+                Optional.empty(),
+                content);
+    }
+
+    /** Whether a row with this many properties keeps some values of the stored one. */
+    static boolean isPart(RowOperation op, int given, EntityType type) {
+        return (op == RowOperation.MERGE || op == RowOperation.UPDATE)
+                && given < type.properties().size();
+    }
+
+    private static int demand(RowOperation op) {
+        return switch (op) {
+            case INSERT -> ABSENT;
+            case UPDATE, DELETE -> PRESENT;
+            case DEFAULT, UPSERT, MERGE -> 0;
+        };
     }
 
     private static byte[] value(
-            int demand, String place, Optional<CommitTimestamp> version, byte[] row) {
-        byte[] text = place.getBytes(StandardCharsets.UTF_8);
+            int demand, byte[] text, Optional<CommitTimestamp> version, byte[] row) {
         int versionBytes = version.isPresent() ? Long.BYTES : 0;
         var value =
                 ByteBuffer.allocate(HEAD + text.length + versionBytes + row.length)
@@ -93,13 +135,8 @@ public final class LoadedRow {
         return value.put(row).array();
     }
 
-    /** The value of a complete row that must not exist. */
-    static byte[] inserted(String place, byte[] row) {
-        return value(ABSENT, place, Optional.empty(), row);
-    }
-
     /** The value for a stored row that a load deletes. */
-    static LoadedRow deleted(LoadedType type, byte[] key, String place) {
+    static LoadedRow deleted(LoadedType type, byte[] key, byte[] place) {
         return new LoadedRow(
                 type, key, value(PRESENT | GOES, place, Optional.empty(), BranchOverlay.TOMBSTONE));
     }
@@ -131,17 +168,17 @@ public final class LoadedRow {
     /** The new state of the row that has the unique value. */
     public static Change.Kind kind(byte[] value) {
         return switch (value[0]) {
-            case 'i' -> Change.Kind.INSERTED;
-            case 'u' -> Change.Kind.UPDATED;
+            case INSERTED -> Change.Kind.INSERTED;
+            case UPDATED -> Change.Kind.UPDATED;
             default -> Change.Kind.DELETED;
         };
     }
 
     static byte code(Change.Kind kind) {
         return switch (kind) {
-            case INSERTED -> 'i';
-            case UPDATED -> 'u';
-            case DELETED -> 'd';
+            case INSERTED -> INSERTED;
+            case UPDATED -> UPDATED;
+            case DELETED -> DELETED;
         };
     }
 
@@ -160,17 +197,19 @@ public final class LoadedRow {
         return (value[0] & GOES) != 0;
     }
 
-    /**
-     * For a load: whether {@link #row} has only some properties, from {@link
-     * TypeRowCodec#encodePart}.
-     */
+    /** For a load: whether the row has only some properties. */
     boolean isPart() {
         return (value[0] & PART) != 0;
     }
 
+    /** For a part: whether {@link #row} is what a new row becomes. */
+    boolean isComplete() {
+        return (value[0] & COMPLETE) != 0;
+    }
+
     /** For a load: the same row with all its properties. */
     LoadedRow whole(byte[] row) {
-        return new LoadedRow(type, key, value(0, place(), Optional.empty(), row));
+        return new LoadedRow(type, key, value(0, placeText(), Optional.empty(), row));
     }
 
     /** For a load: the commit that must have written the stored row. */
@@ -181,16 +220,28 @@ public final class LoadedRow {
                         new CommitTimestamp(ByteBuffer.wrap(value).getLong(HEAD + placeBytes())));
     }
 
-    /** The row after {@link #ifVersion} was checked. Before that, {@link #row} is not valid. */
-    LoadedRow withoutVersion() {
-        byte[] row = Arrays.copyOfRange(value, HEAD + placeBytes() + Long.BYTES, value.length);
-        int demand = value[0] & ~VERSION;
-        return new LoadedRow(type, key, value(demand, place(), Optional.empty(), row));
+    /** For a part: its properties, with null for those that lose their value. */
+    Map<Integer, @Nullable Object> given() {
+        Tuple numbers =
+                Tuple.decode(Arrays.copyOfRange(value, content(), Tuple.end(value, content())))
+                        .tuple(0);
+        Map<Integer, Object> held = type.rows().decode(row());
+        var given = new LinkedHashMap<Integer, @Nullable Object>();
+        for (int i = 0; i < numbers.size(); i++) {
+            int number = Math.toIntExact(numbers.number(i));
+            given.put(number, held.get(number));
+        }
+        return given;
     }
 
     /** The stored form of the row. */
     public byte[] row() {
-        return Arrays.copyOfRange(value, HEAD + placeBytes(), value.length);
+        return Arrays.copyOfRange(
+                value, isPart() ? Tuple.end(value, content()) : content(), value.length);
+    }
+
+    private int content() {
+        return HEAD + placeBytes() + ((value[0] & VERSION) == 0 ? 0 : Long.BYTES);
     }
 
     private int placeBytes() {
@@ -198,7 +249,7 @@ public final class LoadedRow {
     }
 
     String place() {
-        return new String(value, HEAD, placeBytes(), StandardCharsets.UTF_8);
+        return type.places().decode(value, HEAD, HEAD + placeBytes());
     }
 
     /** The encoded source location. */

@@ -16,7 +16,6 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -96,14 +95,13 @@ final class LoadedRows implements AutoCloseable {
         boolean edgeFirst = edge != null && isBefore(edge.key(), row);
         KeyedBytes first = edgeFirst ? edge : row;
         if (lacking != null && isBefore(lacking, first)) {
-            return LoadedRow.deleted(requested, lacking, sync.orElseThrow());
+            return LoadedRow.deleted(requested, lacking, Places.encode(sync.orElseThrow()));
         }
         if (first == null) {
             return null;
         }
         return edgeFirst
-                ? LoadedRow.deleted(
-                        requested, first.key(), new String(first.value(), StandardCharsets.UTF_8))
+                ? LoadedRow.deleted(requested, first.key(), first.value())
                 : LoadedRow.read(requested, first);
     }
 
@@ -165,7 +163,7 @@ final class LoadedRows implements AutoCloseable {
         } else if (before.isEmpty() && row.mustBePresent()) {
             violations.add(RowApplier.absent(row.place(), rowMapper.key(row.ref())));
         }
-        return new Found(version.isPresent() ? row.withoutVersion() : row, before, orphan);
+        return new Found(row, before, orphan);
     }
 
     /**

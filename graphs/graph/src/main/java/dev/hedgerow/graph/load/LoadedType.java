@@ -22,10 +22,12 @@ public final class LoadedType {
     private final byte[] head;
     private final byte[] number;
     private final Key stored;
+    private final Places places;
     private final SortedLookup lookup;
     private Counts.OfType counts = Counts.OfType.NONE;
 
-    LoadedType(BranchOverlay branchOverlay, TypeRowCodec rows) {
+    LoadedType(BranchOverlay branchOverlay, TypeRowCodec rows, Places places) {
+        this.places = places;
         this.rows = rows;
         EntityType type = rows.type();
         head = head(type);
@@ -70,13 +72,17 @@ public final class LoadedType {
     }
 
     /** The prefix of the keys of the type's rows. */
-    private static byte[] head(EntityType type) {
+    static byte[] head(EntityType type) {
         int kind =
                 switch (type) {
                     case NodeType _ -> NODE;
                     case EdgeType _ -> EDGE;
                 };
         return Tuple.of(kind, type.number()).encode();
+    }
+
+    Places places() {
+        return places;
     }
 
     SortedLookup lookup() {

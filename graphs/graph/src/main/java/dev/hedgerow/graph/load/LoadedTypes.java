@@ -16,18 +16,23 @@ import java.util.stream.Stream;
 /** The types of a schema in the order in which a load writes them: nodes first. */
 public record LoadedTypes(List<LoadedType> nodes, List<LoadedType> edges) {
     public static LoadedTypes of(BranchOverlay branchOverlay, RowMapper rowMapper) {
+        return of(branchOverlay, rowMapper, new Places());
+    }
+
+    static LoadedTypes of(BranchOverlay branchOverlay, RowMapper rowMapper, Places places) {
         return new LoadedTypes(
-                inOrder(branchOverlay, rowMapper, rowMapper.schema().storedNodes()),
-                inOrder(branchOverlay, rowMapper, rowMapper.schema().edges()));
+                inOrder(branchOverlay, rowMapper, rowMapper.schema().storedNodes(), places),
+                inOrder(branchOverlay, rowMapper, rowMapper.schema().edges(), places));
     }
 
     private static List<LoadedType> inOrder(
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
-            Iterable<? extends EntityType> types) {
+            Iterable<? extends EntityType> types,
+            Places places) {
         var byNumber = new TreeMap<Integer, LoadedType>();
         for (EntityType type : types) {
-            byNumber.put(type.number(), new LoadedType(branchOverlay, rowMapper.of(type)));
+            byNumber.put(type.number(), new LoadedType(branchOverlay, rowMapper.of(type), places));
         }
         return List.copyOf(byNumber.values());
     }

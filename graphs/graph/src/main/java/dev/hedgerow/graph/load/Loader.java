@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Change;
@@ -219,6 +220,14 @@ public final class Loader {
         private final MessageDigest digest = IdempotencyRecord.newDigest();
 
         private final List<Row> kept = new ArrayList<>();
+        private final Places places = new Places();
+        private final Ids ids = new Ids(graphContext.environment());
+
+        /** Batches that wait until it is known whether the load is large. */
+        private final List<RowBatch> held = new ArrayList<>();
+
+        private long heldBytes;
+        private long edges;
         private OptionalLong epoch = OptionalLong.empty();
         private long count;
         private long reported;
@@ -234,12 +243,7 @@ public final class Loader {
             this.rowMapper = rowMapper;
             this.large = large;
             identities = new RowIdentities(graphContext, request.branch(), rowMapper);
-            typing =
-                    new RowValidator(
-                            rowMapper,
-                            new Ids(graphContext.environment()),
-                            Optional.of(request.mode()),
-                            VIOLATIONS_MAX);
+            typing = new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
             sorter =
                     new ExternalSorter(
                             graphContext.loads().folder(), graphContext.loads().partBytes());
@@ -250,25 +254,79 @@ public final class Loader {
 
         void read() {
             for (RowSource source : request.sources()) {
-                while (source.next().orElse(null) instanceof Row row) {
-                    add(row);
+                for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
+                    switch (part.get()) {
+                        case Row row -> read(row);
+                        case RowBatch batch -> read(batch);
+                    }
                 }
             }
+            addHeld();
             progress();
         }
 
-        private void add(Row row) {
+        private void read(Row row) {
             if (request.idempotencyKey().isPresent()) {
                 IdempotencyRecord.update(digest, row);
             }
-            typing.add(identities.identified(row));
-            if (!large && count < KEPT_ROWS) {
-                kept.add(row);
-            }
+            addHeld();
+            add(row);
+            edges += row instanceof Row.EdgeRow ? 1 : 0;
             if (++count % PROGRESS_ROWS == 0 || bytesRead() - reported > PROGRESS_BYTES) {
                 progress();
             }
+        }
+
+        private void read(RowBatch batch) {
+            if (request.idempotencyKey().isPresent()) {
+                batch.digest(digest);
+            }
+            count += batch.size();
+            edges += batch.isOfEdges() ? batch.size() : 0;
+            progress();
+            held.add(batch);
+            heldBytes += RowValidator.bytes(batch);
+            large = large || typing.bytes() + heldBytes > graphContext.loads().transactionBytes();
+            if (large) {
+                addHeld();
+            }
+        }
+
+        /** A transaction needs the rows as objects, and a bulk load does not. */
+        private void addHeld() {
+            for (RowBatch batch : held) {
+                sortIfLarge();
+                BatchEncoder encoder =
+                        large
+                                ? BatchEncoder.of(batch, rowMapper, request.mode(), ids)
+                                        .orElse(null)
+                                : null;
+                int file = places.number(batch.file());
+                for (int row = 0; row < batch.size(); row++) {
+                    if (encoder == null || !encoder.add(row, file, sorter)) {
+                        add(batch.row(row));
+                    }
+                }
+            }
+            held.clear();
+            heldBytes = 0;
+        }
+
+        private void add(Row row) {
+            typing.add(identities.identified(row));
+            if (!large && kept.size() < KEPT_ROWS) {
+                kept.add(row);
+            }
             sortIfLarge();
+        }
+
+        /** Reports the steps of the writer as rows. */
+        private void written(long steps) {
+            request.progress()
+                    .written(
+                            (long) (count * Math.min(1, steps / (count + edges + 1.0))),
+                            count,
+                            reported);
         }
 
         void add(Change change) {
@@ -369,8 +427,7 @@ public final class Loader {
                 open.layers(),
                 graphContext.rows(open.branch()),
                 graphContext.loads(),
-                input.sync(),
-                _ -> input.progress(),
+                new LoadWriter.Input(input.places, input.sync(), input::written),
                 violations);
     }
 

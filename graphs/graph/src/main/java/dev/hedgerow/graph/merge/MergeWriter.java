@@ -168,7 +168,7 @@ final class MergeWriter implements AutoCloseable {
                 node,
                 tally.fresh,
                 tally.deleted,
-                LoadedRow.MERGE_PLACE);
+                LoadedRow.mergePlace());
     }
 
     /** The key of the node at the position. */

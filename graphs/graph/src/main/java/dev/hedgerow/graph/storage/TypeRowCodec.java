@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Codecs and checks for the rows of one node or edge type. They are created once for each type. */
 public final class TypeRowCodec {
     /** The first byte of a row. A row is never empty, because an empty value is a tombstone. */
-    private static final byte FORMAT = 1;
+    public static final byte FORMAT = 1;
 
     /** The first byte of a row that was written without a commit. Its last pair is its version. */
     private static final byte REWRITTEN = 2;
@@ -149,30 +149,6 @@ public final class TypeRowCodec {
         row[0] = FORMAT;
         System.arraycopy(tuple, 0, row, 1, tuple.length);
         return row;
-    }
-
-    /** Encodes some properties of a row; null for those that lose their value. */
-    public byte[] encodePart(Map<Integer, @Nullable Object> given) {
-        var held = new LinkedHashMap<Integer, Object>();
-        given.forEach((number, value) -> {
-            if (value != null) {
-                held.put(number, value);
-            }
-        });
-        return Tuple.of(Tuple.ofAll(List.copyOf(given.keySet())), encode(held)).encode();
-    }
-
-    /** Decodes the result of {@link #encodePart}. */
-    public Map<Integer, @Nullable Object> decodePart(byte[] part) {
-        Tuple stored = Tuple.decode(part);
-        Tuple numbers = stored.tuple(0);
-        Map<Integer, Object> held = decode(stored.bytes(1));
-        var given = new LinkedHashMap<Integer, @Nullable Object>();
-        for (int i = 0; i < numbers.size(); i++) {
-            int number = Math.toIntExact(numbers.number(i));
-            given.put(number, held.get(number));
-        }
-        return given;
     }
 
     /** Whether the rows of the type have further entries: unique values or indexes. */

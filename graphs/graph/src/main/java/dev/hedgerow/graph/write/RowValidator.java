@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
@@ -74,6 +75,11 @@ public final class RowValidator {
     /** The estimated size of the rows in a transaction. */
     public long bytes() {
         return bytes;
+    }
+
+    /** An estimate of the same for a batch that was not added yet. */
+    public static long bytes(RowBatch batch) {
+        return (long) KEYS * KEY_BYTES * batch.size() + batch.bytes();
     }
 
     /**

@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -224,14 +223,21 @@ public final class GraphFile {
                 width = width == 0 ? fields.size() : width;
                 requireWidth(fields, Math.min(width, Csv.MAX_COLUMNS));
                 consumer.accept(fields);
-                line +=
-                        1
-                                + fields.stream()
-                                        .flatMapToInt(field -> Objects.toString(field, "").chars())
-                                        .filter(each -> each == '\n')
-                                        .count();
+                line += 1 + lineEnds(fields);
             }
         });
+    }
+
+    private static int lineEnds(List<@Nullable String> fields) {
+        int count = 0;
+        for (String field : fields) {
+            for (int at = field == null ? -1 : field.indexOf('\n');
+                    field != null && at >= 0;
+                    at = field.indexOf('\n', at + 1)) {
+                count++;
+            }
+        }
+        return count;
     }
 
     private static @Nullable List<@Nullable String> next(Iterator<List<@Nullable String>> records) {

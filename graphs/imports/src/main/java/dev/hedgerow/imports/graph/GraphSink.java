@@ -2,43 +2,44 @@ package dev.hedgerow.imports.graph;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.files.RowWriter;
-import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,13 +64,24 @@ public final class GraphSink implements AutoCloseable {
     private static final int NAMES_MAX = 10_000;
     private static final int ID_MAX = 10_000;
     private static final int ENTRY_BYTES = 160;
+    private static final byte[] NONE = {};
+
+    /** As many hashes as fit into 16 MiB. */
+    private static final int PARTITIONED_MAX = 1_390_000;
 
     /** What a graph stores for an entity, less its labels and ids. */
     private static final int PROPERTY_BYTES_MAX = 980_000;
 
     private final Path folder;
     private final ResourceAccount account = ImportResources.account();
-    private final RowWriter rows;
+    private final RowSpool nodeRows;
+    private final RowSpool relationshipRows;
+    private final MessageDigest md5;
+
+    /** Hashes of ids that are in a partition already, so that most ends need no entry. */
+    private final LongSet partitioned = new LongSet();
+
+    private int partitionedMax = PARTITIONED_MAX;
     private final @Nullable DataOutputStream[] partitions = new DataOutputStream[PARTITIONS];
     private final List<GraphFile> files = new ArrayList<>();
     private final Map<String, Long> labels = new TreeMap<>();
@@ -94,22 +106,18 @@ public final class GraphSink implements AutoCloseable {
      * @param names labels; for a triple, its type and its target
      */
     private record Entry(
-            Kind kind, int file, long line, String id, List<String> names, byte[] properties) {
-        Map<String, Object> values() {
-            return properties.length == 0
-                    ? Map.of()
-                    : (OpenValues.ByName) Values.decode(new ValueType.OpenMap(), properties);
-        }
-    }
+            Kind kind, int file, long line, String id, List<String> names, byte[] properties) {}
 
     public GraphSink(Path folder) throws IOException {
         this.folder = folder;
         account.reserve((long) PARTITIONS * BUFFER_BYTES + (long) NAMES_MAX * ENTRY_BYTES);
-        this.rows =
-                new RowWriter(
-                        new BufferedOutputStream(
-                                ConvertedBytes.create(GraphRows.file(folder)), 1 << 16),
-                        "the converted rows");
+        nodeRows = new RowSpool(folder.resolve("nodes"), true);
+        relationshipRows = new RowSpool(folder.resolve("relationships"), false);
+        try {
+            md5 = MessageDigest.getInstance("MD5");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Begins a file, whose current line is the place of what follows. */
@@ -140,12 +148,13 @@ public final class GraphSink implements AutoCloseable {
             List<String> nodeLabels,
             Map<String, ? extends @Nullable Object> properties) {
         List<String> distinct = nodeLabels.stream().distinct().toList();
-        add(Kind.NODE, id, distinct, Values.encode(stored(distinct, properties)));
+        add(Kind.NODE, id, distinct, stored(distinct, properties));
+        var _ = isNew(uuid(id));
     }
 
     /** Adds a value to a property of a node. Several make a list, and so does a list of one. */
     void attribute(String id, String name, Object value) {
-        add(Kind.ATTRIBUTE, id, List.of(), Values.encode(stored(List.of(), Map.of(name, value))));
+        add(Kind.ATTRIBUTE, id, List.of(), stored(List.of(), Map.of(name, value)));
     }
 
     void relationship(
@@ -153,20 +162,49 @@ public final class GraphSink implements AutoCloseable {
             String type,
             String to,
             Map<String, ? extends @Nullable Object> properties) {
-        add(Kind.END, from, List.of(), new byte[0]);
-        add(Kind.END, to, List.of(), new byte[0]);
-        write(from, type, to, stored(List.of(type), properties));
+        write(
+                files.size() - 1,
+                files.getLast().line(),
+                end(from),
+                type,
+                end(to),
+                stored(List.of(type), properties));
+    }
+
+    private UUID end(String id) {
+        // An id with an unpaired surrogate has the UUID of another one.
+        requireValid(id);
+        UUID uuid = uuid(id);
+        if (isNew(uuid)) {
+            add(Kind.END, id, List.of(), NONE);
+        }
+        return uuid;
+    }
+
+    /** Whether the id may be in no partition yet. The caller adds it to one. */
+    private boolean isNew(UUID id) {
+        long hash = id.getMostSignificantBits() ^ id.getLeastSignificantBits();
+        if (partitioned.size() >= partitionedMax) {
+            return !partitioned.contains(hash);
+        }
+        try {
+            return partitioned.add(hash);
+        } catch (HedgerowException _) {
+            // The account has no room for a larger set, which only saves work.
+            partitionedMax = 0;
+            return true;
+        }
     }
 
     /** A relationship that counts once, however often the files have it. */
     void triple(String from, String type, String to) {
         var _ = stored(List.of(type), Map.of());
-        add(Kind.END, to, List.of(), new byte[0]);
-        add(Kind.TRIPLE, from, List.of(type, to), new byte[0]);
+        var _ = end(to);
+        add(Kind.TRIPLE, from, List.of(type, to), NONE);
     }
 
-    private OpenValues.ByName stored(
-            List<String> names, Map<String, ? extends @Nullable Object> properties) {
+    /** The stored form of properties; no bytes for none. */
+    private byte[] stored(List<String> names, Map<String, ? extends @Nullable Object> properties) {
         OpenRow.problemOfNames(names, properties.keySet())
                 .ifPresent(problem -> {
                     throw new IllegalArgumentException(problem);
@@ -177,8 +215,8 @@ public final class GraphSink implements AutoCloseable {
                 values.put(name, PropertyValues.stored(value, this::note));
             }
         });
-        var stored = new OpenValues.ByName(values);
-        if (!values.isEmpty() && Values.encode(stored).length > PROPERTY_BYTES_MAX) {
+        byte[] stored = values.isEmpty() ? NONE : Values.encode(new OpenValues.ByName(values));
+        if (stored.length > PROPERTY_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "the properties of one entity have more than %,d bytes"
                             .formatted(PROPERTY_BYTES_MAX));
@@ -186,19 +224,27 @@ public final class GraphSink implements AutoCloseable {
         return stored;
     }
 
-    private static UUID uuid(String id) {
-        return UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8));
+    /** A name-based UUID of version 3 (RFC 9562, section 5.3). */
+    private UUID uuid(String id) {
+        var hash = ByteBuffer.wrap(md5.digest(id.getBytes(StandardCharsets.UTF_8)));
+        return new UUID(
+                (hash.getLong() & ~0xF000L) | 0x3000L,
+                (hash.getLong() & (-1L >>> 2)) | Long.MIN_VALUE);
     }
 
     private Path partition(int number) {
         return folder.resolve("partition-" + number);
     }
 
-    private void add(Kind kind, String id, List<String> names, byte[] properties) {
+    private static void requireValid(String id) {
         if (id.length() > ID_MAX || !JsonTree.isWellFormed(id)) {
             throw new IllegalArgumentException(
                     "an id must be a valid text of at most %,d characters".formatted(ID_MAX));
         }
+    }
+
+    private void add(Kind kind, String id, List<String> names, byte[] properties) {
+        requireValid(id);
         ConvertedBytes.check();
         int number = Math.floorMod(Hash.of(id), PARTITIONS);
         try {
@@ -262,6 +308,7 @@ public final class GraphSink implements AutoCloseable {
 
     /** Writes the nodes. */
     public GraphRows finish(String format, InputFile.Progress progress) {
+        partitioned.discard();
         try {
             for (int number = 0; number < PARTITIONS; number++) {
                 DataOutputStream out = partitions[number];
@@ -278,6 +325,9 @@ public final class GraphSink implements AutoCloseable {
         } catch (IOException e) {
             throw failed(e);
         }
+        List<String> names = files.stream().map(GraphFile::name).toList();
+        List<Supplier<RowSource>> spools =
+                List.of(nodeRows.rows(names), relationshipRows.rows(names));
         return new GraphRows(
                 format,
                 nodes,
@@ -286,7 +336,7 @@ public final class GraphSink implements AutoCloseable {
                 types,
                 List.copyOf(notes),
                 Schemas.open(rules),
-                GraphRows.file(folder));
+                () -> spools.stream().map(Supplier::get).toList());
     }
 
     /** The two passes over a partition. */
@@ -316,7 +366,7 @@ public final class GraphSink implements AutoCloseable {
                 }
             } else if (entry.kind() == Kind.ATTRIBUTE) {
                 reserve(entry);
-                entry.values()
+                RowSpool.properties(entry.properties())
                         .forEach((name, value) ->
                                 attributes
                                         .computeIfAbsent(entry.id(), _ -> new HashMap<>())
@@ -327,7 +377,7 @@ public final class GraphSink implements AutoCloseable {
 
         void write(Entry entry) {
             if (entry.kind() == Kind.NODE) {
-                writeNode(entry.id(), entry.names(), entry.values());
+                writeNode(entry, entry.names(), entry.properties());
             } else if (known.add(entry.id())) {
                 reserve(entry);
                 Implied node =
@@ -336,7 +386,10 @@ public final class GraphSink implements AutoCloseable {
                                         new IllegalArgumentException(
                                                 "no file has a node with the id '%.100s'"
                                                         .formatted(shown(entry))));
-                writeNode(entry.id(), List.of(node.label()), node.properties());
+                writeNode(
+                        entry,
+                        List.of(node.label()),
+                        stored(List.of(node.label()), node.properties()));
             }
             if (entry.kind() == Kind.TRIPLE
                     && triples.add(
@@ -346,10 +399,12 @@ public final class GraphSink implements AutoCloseable {
                                     entry.names().getLast()))) {
                 reserve(entry);
                 GraphSink.this.write(
-                        entry.id(),
+                        entry.file(),
+                        entry.line(),
+                        uuid(entry.id()),
                         entry.names().getFirst(),
-                        entry.names().getLast(),
-                        OpenValues.ByName.EMPTY);
+                        uuid(entry.names().getLast()),
+                        NONE);
             }
         }
 
@@ -357,21 +412,22 @@ public final class GraphSink implements AutoCloseable {
             return entry.id().substring(entry.id().indexOf('\0') + 1);
         }
 
-        private void writeNode(String id, List<String> names, Map<String, Object> declared) {
-            var properties = new HashMap<>(declared);
-            attributes
-                    .getOrDefault(id, Map.of())
-                    .forEach((name, values) -> properties.put(name, PropertyValues.joined(values)));
+        private void writeNode(Entry entry, List<String> names, byte[] declared) {
+            byte[] properties = declared;
+            Map<String, Set<Object>> more = attributes.get(entry.id());
+            if (more != null) {
+                var all = new HashMap<>(RowSpool.properties(declared));
+                more.forEach((name, values) -> all.put(name, PropertyValues.joined(values)));
+                properties = stored(names, all);
+            }
             names.forEach(name -> count(labels, name));
             nodes++;
-            rows.write(
-                    new Row.NodeRow(
-                            place(),
-                            RowOperation.DEFAULT,
-                            OpenRow.NODE,
-                            Optional.empty(),
-                            Optional.empty(),
-                            data(uuid(id), "labels", names, stored(names, properties))));
+            try {
+                nodeRows.add(
+                        entry.file(), entry.line(), List.of(uuid(entry.id())), names, properties);
+            } catch (IOException e) {
+                throw failed(e);
+            }
         }
     }
 
@@ -380,34 +436,15 @@ public final class GraphSink implements AutoCloseable {
         return scope + "\0" + id;
     }
 
-    private void write(String from, String type, String to, OpenValues.ByName properties) {
+    private void write(int file, long line, UUID from, String type, UUID to, byte[] properties) {
         count(types, type);
+        ConvertedBytes.check();
         UUID id = uuid(scoped("\0relationship", relationships++));
-        rows.write(
-                new Row.EdgeRow(
-                        place(),
-                        RowOperation.DEFAULT,
-                        OpenRow.RELATIONSHIP,
-                        Optional.empty(),
-                        List.of(uuid(from).toString()),
-                        List.of(uuid(to).toString()),
-                        Optional.empty(),
-                        data(id, "type", type, properties)));
-    }
-
-    private SourceLocation place() {
-        return new SourceLocation("rows", rows.rows() + 1);
-    }
-
-    private static Map<String, @Nullable Object> data(
-            UUID id, String key, Object names, OpenValues.ByName properties) {
-        return Map.of(
-                "id",
-                id.toString(),
-                key,
-                names,
-                "properties",
-                Objects.requireNonNull(Values.toJson(properties, false)));
+        try {
+            relationshipRows.add(file, line, List.of(id, from, to), List.of(type), properties);
+        } catch (IOException e) {
+            throw failed(e);
+        }
     }
 
     private void count(Map<String, Long> counts, String name) {
@@ -419,7 +456,8 @@ public final class GraphSink implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (rows) {
+        try (nodeRows;
+                relationshipRows) {
             for (DataOutputStream out : partitions) {
                 if (out != null) {
                     out.close();

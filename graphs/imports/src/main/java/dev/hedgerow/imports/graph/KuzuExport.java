@@ -2,6 +2,7 @@ package dev.hedgerow.imports.graph;
 
 import dev.hedgerow.files.Compression;
 import dev.hedgerow.files.Parquet;
+import dev.hedgerow.files.RealList;
 import dev.hedgerow.imports.column.ImportResources;
 import java.math.BigInteger;
 import java.time.DateTimeException;
@@ -54,11 +55,34 @@ public final class KuzuExport {
     private final Map<String, Table> tables = new HashMap<>();
 
     /**
-     * @param types by column, such as {@code INT64[]}
+     * @param types by column
      * @param key of nodes; empty for relationships
      * @param ends the pairs of tables of relationships, one after the other
      */
-    private record Table(String name, Map<String, String> types, String key, List<String> ends) {}
+    private record Table(String name, Map<String, Type> types, String key, List<String> ends) {
+        Type type(String column) {
+            return types.getOrDefault(column, Type.UNKNOWN);
+        }
+    }
+
+    /**
+     * @param family the name without width or unit
+     * @param element of a list that is not nested
+     */
+    private record Type(String name, String family, @Nullable Type element) {
+        static final Type UNKNOWN = of("");
+
+        static Type of(String name) {
+            boolean isFlatList =
+                    name.indexOf('[') > 0
+                            && name.indexOf('[') == name.lastIndexOf('[')
+                            && !name.matches("(STRUCT|MAP|UNION).*");
+            return new Type(
+                    name,
+                    name.replaceFirst("^U?(INT(?=[0-9])|TIMESTAMP)\\w*$", "$1"),
+                    isFlatList ? of(name.substring(0, name.indexOf('['))) : null);
+        }
+    }
 
     private KuzuExport(GraphSink sink) {
         this.sink = sink;
@@ -102,7 +126,7 @@ public final class KuzuExport {
         if (!table.matches()) {
             return;
         }
-        var types = new LinkedHashMap<String, String>();
+        var types = new LinkedHashMap<String, Type>();
         var ends = new ArrayList<String>();
         String key = "";
         for (MatchResult part : COLUMN.matcher(table.group(2)).results().toList()) {
@@ -111,7 +135,7 @@ public final class KuzuExport {
             } else if (part.group(2) != null) {
                 ends.addAll(List.of(name(part.group(2)), name(part.group(3))));
             } else {
-                types.put(name(part.group(4)), part.group(5) + part.group(7));
+                types.put(name(part.group(4)), Type.of(part.group(5) + part.group(7)));
             }
         }
         if (tables.size() >= TABLES_MAX
@@ -206,10 +230,7 @@ public final class KuzuExport {
         var properties = new HashMap<String, @Nullable Object>();
         for (int i = 0; i < columns.size(); i++) {
             properties.put(
-                    columns.get(i),
-                    value(
-                            table.types().getOrDefault(columns.get(i), ""),
-                            fields.get(ends.size() + i)));
+                    columns.get(i), value(table.type(columns.get(i)), fields.get(ends.size() + i)));
         }
         if (ends.isEmpty()) {
             sink.node(id(table, properties.get(table.key())), List.of(table.name()), properties);
@@ -223,7 +244,7 @@ public final class KuzuExport {
     }
 
     private String id(Table table, @Nullable Object key) {
-        Object typed = value(table.types().getOrDefault(table.key(), ""), key);
+        Object typed = value(table.type(table.key()), key);
         if (typed == null) {
             throw new IllegalArgumentException("the key of %s is missing".formatted(table.name()));
         }
@@ -231,23 +252,17 @@ public final class KuzuExport {
     }
 
     /** Other types stay as the file has them. */
-    private @Nullable Object value(String type, @Nullable Object raw) {
-        boolean isFlatList =
-                type.indexOf('[') > 0
-                        && type.indexOf('[') == type.lastIndexOf('[')
-                        && !type.matches("(STRUCT|MAP|UNION).*");
-        if (isFlatList && raw != null) {
+    private @Nullable Object value(Type type, @Nullable Object raw) {
+        Type element = type.element();
+        if (element != null && raw != null && !(raw instanceof RealList)) {
             List<?> elements = raw instanceof List<?> list ? list : elements(raw.toString());
-            return elements.stream()
-                    .<@Nullable Object>map(
-                            each -> value(type.substring(0, type.indexOf('[')), each))
-                    .toList();
+            return elements.stream().<@Nullable Object>map(each -> value(element, each)).toList();
         }
-        if (!(raw instanceof String text) || (text.isEmpty() && !type.equals("STRING"))) {
+        if (!(raw instanceof String text) || (text.isEmpty() && !type.name().equals("STRING"))) {
             return raw instanceof String ? null : raw;
         }
         try {
-            return switch (type.replaceFirst("^U?(INT(?=[0-9])|TIMESTAMP)\\w*$", "$1")) {
+            return switch (type.family()) {
                 case "INT", "SERIAL" ->
                         PropertyValues.guessed(text) instanceof Long number
                                 ? (Object) number
@@ -265,7 +280,7 @@ public final class KuzuExport {
             };
         } catch (NumberFormatException | DateTimeException e) {
             throw new IllegalArgumentException(
-                    "'%.40s' is not a valid %s".formatted(text, type), e);
+                    "'%.40s' is not a valid %s".formatted(text, type.name()), e);
         }
     }
 

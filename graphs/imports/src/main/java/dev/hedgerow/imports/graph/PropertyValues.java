@@ -1,6 +1,7 @@
 package dev.hedgerow.imports.graph;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.OpenValues;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the values of files those that an open graph stores. */
 final class PropertyValues {
-    private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,18}");
+    private static final int DIGITS_MAX = 19;
     private static final Pattern FLOAT =
             Pattern.compile("-?(0|[1-9][0-9]{0,40})(\\.[0-9]{1,60})?([eE][-+]?[0-9]{1,3})?");
     private static final Pattern DAY = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}.{0,80}");
@@ -61,6 +62,7 @@ final class PropertyValues {
                 yield number.toString();
             }
             case FloatList list -> list;
+            case RealList list -> new FloatList(list.toDoubles());
             case List<?> list ->
                     list.stream()
                             .<@Nullable Object>map(each -> each == null ? null : plain(each, notes))
@@ -107,7 +109,7 @@ final class PropertyValues {
      */
     static Object guessed(String text) {
         try {
-            if (INTEGER.matcher(text).matches()) {
+            if (isInteger(text)) {
                 return Long.valueOf(text);
             }
             if (FLOAT.matcher(text).matches() && !text.matches("-?[0-9]+")) {
@@ -125,6 +127,22 @@ final class PropertyValues {
         return text.startsWith("[") || text.startsWith("{\"crs\"")
                 ? JsonTree.parse(text).map(JsonTree::root).orElse(text)
                 : text;
+    }
+
+    /** Whether the text is {@code 0|-?[1-9][0-9]{0,18}}. */
+    private static boolean isInteger(String text) {
+        int first = text.startsWith("-") ? 1 : 0;
+        if (text.length() == first
+                || text.length() - first > DIGITS_MAX
+                || text.charAt(first) == '0') {
+            return text.equals("0");
+        }
+        for (int i = first; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Parsing takes quadratic time, so a long one is a float at once. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.value;
 
+import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.kernel.RegularExpression;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint.Check;
@@ -9,8 +10,10 @@ import dev.hedgerow.schema.KeyCodec;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.TupleWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -72,6 +75,32 @@ public final class PropertyValidator {
             }
         }
         return null;
+    }
+
+    /**
+     * Like {@link #read} for a value in a vector: appends its element unless it is null, or returns
+     * false.
+     */
+    public boolean write(ValueVector raw, int row, TupleWriter out) {
+        if (raw.isNull(row)) {
+            return property.nullable();
+        }
+        boolean mayBeTooLong =
+                (isKey || isUnique)
+                        && raw.kind(row) == ValueVector.Kind.TEXT
+                        && raw.textTo(row) - raw.textFrom(row) > SURELY_SHORT;
+        if (ranges.isEmpty()
+                && rules.isEmpty()
+                && !mayBeTooLong
+                && PlainValues.write(property.type(), raw, row, out)) {
+            return true;
+        }
+        var violations = new ArrayList<Violation>(0);
+        Object value = read(raw.raw(row), "", violations::add);
+        if (value != null) {
+            out.element(TupleConverter.element(value));
+        }
+        return violations.isEmpty();
     }
 
     /** Checks a value that has the property's type already, and returns it. */

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RealList;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.OpenValues;
@@ -107,6 +108,8 @@ public final class TaggedJson {
             case Integer number -> number.longValue();
             case BigInteger number -> number.longValueExact();
             case BigDecimal _, Float _ -> Double.valueOf(raw.toString());
+            case FloatList floats -> floats;
+            case RealList reals -> new FloatList(reals.toDoubles());
             case List<?> list -> list.stream().map(TaggedJson::value).toList();
             case Map<?, ?> map when map.size() == 1 ->
                     tagged(

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RealList;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
@@ -149,16 +150,23 @@ public final class ValueParser {
         if (elements.size() != dimensions) {
             return wrongSize(elements.size(), dimensions);
         }
-        var components = new float[dimensions];
+        float[] components =
+                elements instanceof RealList reals ? reals.toFloats() : floats(elements);
         for (int i = 0; i < dimensions; i++) {
-            Object one = elements.get(i);
-            if (!(one instanceof Number number) || !Float.isFinite(number.floatValue())) {
+            if (!Float.isFinite(components[i])) {
                 return new ParseResult.Bad(
                         "has a component that is not a finite float: number " + i);
             }
-            components[i] = number.floatValue();
         }
         return new ParseResult.Good(new Vector(components));
+    }
+
+    private static float[] floats(List<?> elements) {
+        var floats = new float[elements.size()];
+        for (int i = 0; i < floats.length; i++) {
+            floats[i] = elements.get(i) instanceof Number number ? number.floatValue() : Float.NaN;
+        }
+        return floats;
     }
 
     private static ParseResult wrongSize(int size, int dimensions) {

@@ -1,0 +1,51 @@
+package dev.hedgerow.graph.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hedgerow.files.SourceLocation;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The positions of a load's rows in their files. Each row carries its position through two sorts,
+ * so that of a batch's row is a file number and a line, and becomes text only for a violation.
+ * Other positions are UTF-8, which never has the byte that begins such a pair.
+ */
+final class Places {
+    private static final byte NUMBERED = (byte) 0xff;
+    private static final int FILE = 1;
+    private static final int LINE = FILE + Integer.BYTES;
+
+    private final List<String> files = new ArrayList<>();
+
+    /** The number of a file. */
+    int number(String file) {
+        if (files.isEmpty() || !files.getLast().equals(file)) {
+            files.add(file);
+        }
+        return files.size() - 1;
+    }
+
+    static byte[] encode(int file, long line) {
+        return ByteBuffer.allocate(LINE + Long.BYTES)
+                .put(NUMBERED)
+                .putInt(file)
+                .putLong(line)
+                .array();
+    }
+
+    static byte[] encode(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    String decode(byte[] bytes, int from, int to) {
+        if (from == to || bytes[from] != NUMBERED) {
+            return new String(bytes, from, to - from, UTF_8);
+        }
+        var numbers = ByteBuffer.wrap(bytes);
+        return new SourceLocation(
+                        files.get(numbers.getInt(from + FILE)), numbers.getLong(from + LINE))
+                .toString();
+    }
+}
