@@ -59,13 +59,12 @@ public final class Warm implements OperationType<Warm.Request> {
 
     /** The load has committed, so a failure only leaves the work to the first query. */
     void afterLoad(Graph graph, String branch, long loaded) {
-        if (loaded < LOADED_MIN) {
-            return;
-        }
+
         var head = new ViewAddress.Head(branch);
         try {
             // readers of a release do not see the head, and a promotion reads it
-            if (loaded >= rows(graph, head) / LOADED_SHARE
+            if (loaded >= LOADED_MIN
+                    && isDue(loaded, rows(graph, head))
                     && releases.find(graph, branch).isEmpty()) {
                 var _ = versions.get(graph, head, clock.deadline(TIMEOUT));
             }
@@ -75,6 +74,13 @@ public final class Warm implements OperationType<Warm.Request> {
                     "The graph %s was loaded, but not read into memory".formatted(graph.id()),
                     e);
         }
+    }
+
+    /**
+     * @param rows of the branch after the load
+     */
+    static boolean isDue(long loaded, long rows) {
+        return loaded >= rows / LOADED_SHARE;
     }
 
     private static long rows(Graph graph, ViewAddress at) {

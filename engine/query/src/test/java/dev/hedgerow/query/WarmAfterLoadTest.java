@@ -1,0 +1,84 @@
+package dev.hedgerow.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.columns.VersionStatistics;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.operations.Operations;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class WarmAfterLoadTest {
+    private static final int LARGE = 100_000;
+
+    private final QueryFixture fixture = new QueryFixture();
+    private long next;
+
+    @AfterEach
+    void close() {
+        fixture.close();
+    }
+
+    /** Only the number of rows decides, so the graph can be small. */
+    private void loaded(Queries queries, String branch, long rows) {
+        var counts = new Counts(Map.of("Mark", new Counts.OfType(rows, 0, 0)));
+        queries.warmAfterLoad(
+                fixture.graph,
+                branch,
+                new WriteOutcome.Committed(fixture.mark("main", next++), counts, false));
+    }
+
+    private long scans() {
+        return fixture.queries.versionStatistics().scanned();
+    }
+
+    @Test
+    void firstQueryAfterALargeLoadNeedsNoScan() {
+        loaded(fixture.queries, "main", LARGE);
+        assertThat(scans()).isOne();
+        assertThat(fixture.seen()).isEqualTo("[[0]]");
+        assertThat(scans()).isOne();
+    }
+
+    @Test
+    void smallLoadReadsNothing() {
+        loaded(fixture.queries, "main", LARGE - 1);
+        assertThat(scans()).isZero();
+    }
+
+    @Test
+    void seriesOfLoadsScansFewTimesItsRows() {
+        long scanned = 0;
+        for (long rows = LARGE; rows <= 500L * LARGE; rows += LARGE) {
+            scanned += Warm.isDue(LARGE, rows) ? rows : 0;
+        }
+        assertThat(scanned).isEqualTo(10L * LARGE);
+    }
+
+    @Test
+    void headBehindAReleaseIsNotRead() {
+        var _ = fixture.promote("main", Optional.empty());
+        VersionStatistics before = fixture.queries.versionStatistics();
+        loaded(fixture.queries, "main", LARGE);
+        assertThat(fixture.queries.versionStatistics()).isEqualTo(before);
+    }
+
+    @Test
+    void loadSucceedsAlthoughItsGraphCannotBeRead() {
+        var settings = new Queries.Settings(1, Optional.empty(), 1 << 20, 1, Duration.ofDays(1));
+        var small =
+                new Queries(
+                        fixture.store,
+                        fixture.graphs,
+                        new Operations(fixture.store, fixture.environment),
+                        settings,
+                        fixture.environment);
+        loaded(small, "main", LARGE);
+        loaded(small, "deleted", LARGE);
+        assertThat(small.versionStatistics().cached()).isZero();
+    }
+}
