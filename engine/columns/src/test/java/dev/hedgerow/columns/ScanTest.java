@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A scan of the store gives the graph that the statements have made. */
+@SystemTier
 final class ScanTest {
     private final Environment environment = Environment.system();
     @TempDir private Path folder;
