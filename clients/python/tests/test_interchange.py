@@ -14,7 +14,7 @@ import networkx
 import pandas
 import polars
 import pytest
-from conftest import ROOT, Node
+from conftest import DISTRIBUTION, ROOT, Node
 
 import hedgerow
 
@@ -132,10 +132,21 @@ def test_frame_is_a_parameter(db: hedgerow.Client) -> None:
         assert graph.query("RETURN $v[0].at", {"v": value}).scalar() == datetime(2020, 1, 1)
 
 
-def test_arrow_goes_in_and_out(shop: hedgerow.Graph, node: Node) -> None:
+def _run_with_pyarrow(*arguments: str | Path) -> None:
     readers = next(Path(sys.prefix).parent.glob("readers/lib/*/site-packages"), None)
     if not readers:
         pytest.skip("testing/install-clients has not installed pyarrow")
+    subprocess.run(
+        [sys.executable, *arguments], env=os.environ | {"PYTHONPATH": str(readers)}, check=True
+    )
+
+
+def test_loaded_values_equal_those_of_pyarrow(node: Node, tmp_path: Path) -> None:
+    script = Path(__file__).with_name("pyarrow_load.py")
+    _run_with_pyarrow(script, DISTRIBUTION / "bin/hedgerow", node.data, tmp_path)
+
+
+def test_arrow_goes_in_and_out(shop: hedgerow.Graph, node: Node) -> None:
     code = f"""
 import datetime, decimal, duckdb, hedgerow, pyarrow as pa
 shop = hedgerow.connect(data={str(node.data)!r}).graph({shop.name!r})
@@ -155,9 +166,7 @@ assert mixed["x"].to_pylist() == ["2020-01-01", "1"]
 inner = shop.query("UNWIND [1.5, true] AS x RETURN {{a: x}} AS m").to_arrow()
 assert inner.schema.types == [pa.string()]
 """
-    subprocess.run(
-        [sys.executable, "-c", code], env=os.environ | {"PYTHONPATH": str(readers)}, check=True
-    )
+    _run_with_pyarrow("-c", code)
 
 
 @pytest.mark.parametrize("schema", [POSTS, None], ids=["typed", "open"])

@@ -2,9 +2,9 @@ package dev.hedgerow.files;
 
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.AbstractList;
 import java.util.RandomAccess;
+import java.util.zip.Checksum;
 
 /**
  * A raw list of floating-point numbers in an array, so that an embedding needs no object for each
@@ -64,9 +64,9 @@ public final class RealList extends AbstractList<Object> implements RandomAccess
         return values.length;
     }
 
-    void digest(MessageDigest digest) {
+    void sum(Checksum sum) {
         var bytes = ByteBuffer.allocate(Double.BYTES * (values.length + 1));
         bytes.asDoubleBuffer().put(values.length).put(values);
-        digest.update(bytes);
+        sum.update(bytes);
     }
 }

@@ -1,9 +1,6 @@
 package dev.hedgerow.files;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hedgerow.kernel.Violation;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,11 +98,26 @@ public record RowBatch(
         return parts;
     }
 
-    /** Adds the type, the names and the values to a digest. */
-    public void digest(MessageDigest digest) {
-        List<Object> header =
-                List.of(type, values.keySet(), id.isPresent(), from.size(), to.size(), size());
-        digest.update(header.toString().getBytes(UTF_8));
-        vectors().forEach(vector -> vector.digest(digest));
+    /**
+     * The type, the names and a CRC-32C of each column: a text that tells a repeated batch from
+     * another one.
+     */
+    public String fingerprint() {
+        var parts =
+                new ArrayList<Object>(
+                        List.of(
+                                type,
+                                values.keySet(),
+                                id.isPresent(),
+                                from.size(),
+                                to.size(),
+                                size()));
+        vectors()
+                .forEach(vector -> {
+                    var sum = new CRC32C();
+                    vector.sum(sum);
+                    parts.add(sum.getValue());
+                });
+        return parts.toString();
     }
 }

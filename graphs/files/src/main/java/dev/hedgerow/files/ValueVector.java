@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.kernel.FloatList;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -13,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,17 +197,17 @@ public final class ValueVector {
         };
     }
 
-    void digest(MessageDigest digest) {
+    void sum(Checksum sum) {
         var numbers = ByteBuffer.allocate(Long.BYTES * size);
         numbers.asLongBuffer().put(slots, 0, size);
-        digest.update(numbers);
-        digest.update(kinds, 0, size);
-        digest.update(text, 0, textBytes);
+        sum.update(numbers);
+        sum.update(kinds, 0, size);
+        sum.update(text, 0, textBytes);
         for (Object each : objects) {
             if (each instanceof RealList reals) {
-                reals.digest(digest);
+                reals.sum(sum);
             } else {
-                digest.update((each + "\0").getBytes(UTF_8));
+                sum.update((each + "\0").getBytes(UTF_8));
             }
         }
     }

@@ -18,6 +18,7 @@ public final class SortBuffer {
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final int HEAD = 8;
     private static final int FEW = 16;
+    private static final int BLOCK = 64;
     private static final int PLACE_BITS = 20;
     private static final int RECORDS_MAX = 1 << PLACE_BITS;
     private static final int BYTES_MIN = 1 << 16;
@@ -93,9 +94,17 @@ public final class SortBuffer {
 
     /** Writes the stored form of the records in their present order. */
     public void write(Output out) {
-        for (int i = 0; i < count; i++) {
-            int at = offsets[i];
-            out.write(bytes, at, HEAD + keyBytes(at) + (int) INT.get(bytes, at + 4));
+        var lengths = new int[BLOCK];
+        for (int first = 0; first < count; first += BLOCK) {
+            int size = Math.min(BLOCK, count - first);
+            // Each record is a cache miss, and the misses of this short loop overlap.
+            for (int i = 0; i < size; i++) {
+                int at = offsets[first + i];
+                lengths[i] = HEAD + keyBytes(at) + (int) INT.get(bytes, at + 4);
+            }
+            for (int i = 0; i < size; i++) {
+                out.write(bytes, offsets[first + i], lengths[i]);
+            }
         }
     }
 

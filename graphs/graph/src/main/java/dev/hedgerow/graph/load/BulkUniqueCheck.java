@@ -3,6 +3,7 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.migration.TypeChange;
+import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -34,6 +35,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
     private final RowMapper rowMapper;
     private final Violations violations;
     private final ExternalSorter sorter;
+    private final SortedLookup stored;
 
     /** Type and number of the rules whose stored entries have no meaning. */
     private final Set<List<Long>> rebuilt = new HashSet<>();
@@ -46,6 +48,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
         this.violations = violations;
+        stored = new SortedLookup(branchOverlay, BranchKeys::uniquePrefix);
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
@@ -181,9 +184,8 @@ public final class BulkUniqueCheck implements AutoCloseable {
         if (rebuilt.contains(List.of((long) valueClaim.type(), valueClaim.values().number(0)))) {
             return Optional.empty();
         }
-        return branchOverlay
-                .get(space -> space.unique(valueClaim.type(), valueClaim.values()))
-                .map(Entry::tuple);
+        byte[] key = valueClaim.key();
+        return stored.get(key, 0, key.length).map(Entry::tuple);
     }
 
     private void alike(ValueClaim claim, Tuple holder) {

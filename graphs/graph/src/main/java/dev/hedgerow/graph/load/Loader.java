@@ -279,7 +279,7 @@ public final class Loader {
 
         private void read(RowBatch batch) {
             if (request.idempotencyKey().isPresent()) {
-                batch.digest(digest);
+                IdempotencyRecord.update(digest, batch.fingerprint());
             }
             count += batch.size();
             edges += batch.isOfEdges() ? batch.size() : 0;

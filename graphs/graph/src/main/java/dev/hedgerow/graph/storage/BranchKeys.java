@@ -94,6 +94,11 @@ public final class BranchKeys {
         return key(root.with("u", type).with(values));
     }
 
+    /** The prefix of the entries of all unique constraints. Type and values follow. */
+    public Key uniquePrefix() {
+        return key(root.with("u"));
+    }
+
     /** An index entry. It begins with the number of the index and ends with the row's key. */
     public Key index(int type, Tuple place) {
         return key(root.with("x", type).with(place));

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -161,13 +162,14 @@ final class RowSpool implements AutoCloseable {
                             files.get(file),
                             Arrays.copyOf(lines, id.size()),
                             isOfNodes ? OpenRow.NODE : OpenRow.RELATIONSHIP,
-                            Map.of(
-                                    id.name(),
-                                    id,
-                                    names.name(),
-                                    names,
-                                    properties.name(),
-                                    properties),
+                            new TreeMap<>(
+                                    Map.of(
+                                            id.name(),
+                                            id,
+                                            names.name(),
+                                            names,
+                                            properties.name(),
+                                            properties)),
                             Optional.empty(),
                             from,
                             to));

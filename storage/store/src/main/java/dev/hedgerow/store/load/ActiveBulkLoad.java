@@ -23,7 +23,9 @@ public final class ActiveBulkLoad implements BulkLoad {
     private final CommitTimestamp begun;
     private final List<KeyRange> ranges;
     private final RowSorter rows;
+    private final boolean areDisjoint;
     private State state = State.WRITING;
+    private int lastRange;
 
     public ActiveBulkLoad(
             BulkLoadCleaner cleaner, CommitTimestamp begun, List<KeyRange> ranges, RowSorter rows) {
@@ -31,6 +33,9 @@ public final class ActiveBulkLoad implements BulkLoad {
         this.begun = begun;
         this.ranges = List.copyOf(ranges);
         this.rows = rows;
+        areDisjoint =
+                ranges.stream()
+                        .allMatch(one -> ranges.stream().filter(one::intersects).count() == 1);
     }
 
     /** Refuses invalid ranges of a load. */
@@ -83,8 +88,12 @@ public final class ActiveBulkLoad implements BulkLoad {
 
     /** The number of the first range that contains the key, or -1. */
     private int rangeOf(Key key) {
+        if (areDisjoint && ranges.get(lastRange).contains(key)) {
+            return lastRange;
+        }
         for (int i = 0; i < ranges.size(); i++) {
             if (ranges.get(i).contains(key)) {
+                lastRange = i;
                 return i;
             }
         }

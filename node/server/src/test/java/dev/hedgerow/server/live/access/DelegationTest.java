@@ -547,6 +547,23 @@ final class DelegationTest {
                                                 "{'ops': [%s]}".formatted(forged)))
                                 .map(Answer::status))
                 .containsOnly(403);
+        String form =
+"""
+--x
+Content-Disposition: form-data; name="node"
+
+RetiredId=r.csv
+--x
+Content-Disposition: form-data; name="file"; filename="r.csv"
+
+id
+00000000-0000-0000-0000-000000000001
+--x--
+"""
+                        .replace("\n", "\r\n");
+        var headers = Map.of("Content-Type", "multipart/form-data; boundary=x");
+        assertThat(server.ask(writer, "POST", "/v1/graphs/seats/load", form, headers).status())
+                .isEqualTo(403);
         ok(ask(writer, "POST /graphs/seats/load", export));
         ok(ask(writer, "POST /graphs/seats/load?mode=sync", retired.getFirst()));
         ok(ask(writer, "POST /graphs/copy/load", export));

@@ -32,7 +32,8 @@ class LoadEventsTest {
                                 .collect(Collectors.joining());
                 var response =
                         server.ask(server.token(), "POST", "/v1/graphs/towns/load", rows, events);
-                assertThat(response.body()).contains("event: written", "\"read\":" + count);
+                assertThat(response.body())
+                        .contains("rows read", " MB", "event: written", "\"read\":" + count);
                 assertThat(rows(server)).isEqualTo(before + count);
             }
         }
