@@ -1,6 +1,7 @@
 """Loads a table that pyarrow wrote as Parquet and as CSV, and compares the values with pyarrow's.
 
-Arguments: the launcher, the data directory of a running node, and a directory for the files.
+Arguments: the launcher, the data directory of a running node, a directory for the files, and
+the number of rows.
 """
 
 import decimal
@@ -8,7 +9,9 @@ import random
 import subprocess
 import sys
 import uuid
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 import pyarrow
 import pyarrow.csv
@@ -16,8 +19,6 @@ import pyarrow.parquet
 
 import hedgerow
 
-#: Enough for a bulk load.
-ROWS = 50_000
 SEED = 67
 SCHEMA = """node Fact {
     id: Uuid @key  n: I64?  text: String?  day: Date?  at: DateTime?  coarse: DateTime?
@@ -25,12 +26,13 @@ SCHEMA = """node Fact {
 }"""
 
 
-def facts() -> pyarrow.Table:
+def facts(rows: int) -> pyarrow.Table:
     print("seed", SEED)
     dice = random.Random(SEED)
-    columns = {
+    letters = 'ab ,"\né😀'
+    columns: dict[str, tuple[Any, Callable[[], object]]] = {
         "n": (pyarrow.int64(), lambda: dice.randint(-(2**63), 2**63 - 1) >> dice.randrange(64)),
-        "text": (pyarrow.string(), lambda: "".join(dice.choices('ab ,"\né😀', k=dice.randrange(90)))),
+        "text": (pyarrow.string(), lambda: "".join(dice.choices(letters, k=dice.randrange(90)))),
         "day": (pyarrow.date32(), lambda: dice.randint(-700_000, 2_900_000)),
         "at": (pyarrow.timestamp("us", "UTC"), lambda: dice.randint(-(2**55), 2**57)),
         "coarse": (pyarrow.timestamp("ms", "UTC"), lambda: dice.randint(-(2**40), 2**42)),
@@ -40,22 +42,22 @@ def facts() -> pyarrow.Table:
         "ok": (pyarrow.bool_(), lambda: dice.random() < 0.5),
         "vector": (pyarrow.list_(pyarrow.float32()), lambda: [dice.gauss(0, 1) for _ in range(4)]),
     }
-    table = {"id": sorted(str(uuid.UUID(int=dice.getrandbits(128))) for _ in range(ROWS))}
+    table = {"id": sorted(str(uuid.UUID(int=dice.getrandbits(128))) for _ in range(rows))}
     for name, (kind, value) in columns.items():
-        values = [value() if dice.random() < 0.9 else None for _ in range(ROWS)]
+        values = [value() if dice.random() < 0.9 else None for _ in range(rows)]
         table[name] = pyarrow.array(values, kind)
     return pyarrow.table(table)
 
 
-def main(launcher: str, data: str, folder: Path) -> None:
-    table = facts()
+def main(launcher: str, data: str, folder: Path, rows: int) -> None:
+    table = facts(rows)
     pyarrow.parquet.write_table(table, folder / "facts.parquet", row_group_size=7_000)
     vectors = [None if each is None else str(each) for each in table["vector"].to_pylist()]
     flat = table.drop_columns("vector").append_column("vector", pyarrow.array(vectors))
     pyarrow.csv.write_csv(flat, folder / "facts.csv")
     with hedgerow.connect(data=data) as db:
         for kind in ("parquet", "csv"):
-            graph = db.create_graph(f"facts-{kind}", SCHEMA)
+            graph = db.create_graph(f"facts-{kind}-{rows}", SCHEMA)
             mapping = f"Fact={folder}/facts.{kind}"
             load = [launcher, "--data", data, "load", graph.name, "--node", mapping]
             subprocess.run(load, check=True)
@@ -67,4 +69,4 @@ def main(launcher: str, data: str, folder: Path) -> None:
                 assert values == table[name].to_pylist(), f"{name} of {kind}"
 
 
-main(sys.argv[1], sys.argv[2], Path(sys.argv[3]))
+main(sys.argv[1], sys.argv[2], Path(sys.argv[3]), int(sys.argv[4]))

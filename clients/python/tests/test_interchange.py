@@ -141,9 +141,10 @@ def _run_with_pyarrow(*arguments: str | Path) -> None:
     )
 
 
-def test_loaded_values_equal_those_of_pyarrow(node: Node, tmp_path: Path) -> None:
+@pytest.mark.parametrize("rows", [500, pytest.param(50_000, marks=pytest.mark.long)])
+def test_loaded_values_equal_those_of_pyarrow(node: Node, tmp_path: Path, rows: int) -> None:
     script = Path(__file__).with_name("pyarrow_load.py")
-    _run_with_pyarrow(script, DISTRIBUTION / "bin/hedgerow", node.data, tmp_path)
+    _run_with_pyarrow(script, DISTRIBUTION / "bin/hedgerow", node.data, tmp_path, str(rows))
 
 
 def test_arrow_goes_in_and_out(shop: hedgerow.Graph, node: Node) -> None:

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 class ProgressBarTest {
@@ -55,7 +56,7 @@ class ProgressBarTest {
         }
 
         @Override
-        public boolean await(Condition condition, Duration max) {
+        public boolean await(Lock lock, Condition condition, Duration max) {
             throw new UnsupportedOperationException();
         }
     }
