@@ -6,6 +6,7 @@ import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;

@@ -26,8 +26,8 @@ public final class Warm implements OperationType<Warm.Request> {
 
     private static final System.Logger LOG = System.getLogger(Warm.class.getName());
 
-    /** A first query reads fewer rows in a fraction of a second. */
-    private static final long LOADED_MIN = 100_000;
+    /** Fewer rows do not delay a query for long, even if they have long texts and vectors. */
+    private static final long LOADED_MIN = 10_000;
 
     /**
      * A load that is followed by a scan has written this share of the rows. So a series of loads

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class WarmAfterLoadTest {
-    private static final int LARGE = 100_000;
+    private static final int LARGE = 10_000;
 
     private final QueryFixture fixture = new QueryFixture();
     private long next;

@@ -79,8 +79,8 @@ public final class PackedIntegers {
     }
 
     private static void pack(int[] offsets, int count, int width, ByteBuffer out) {
-        byte[] bytes = out.array();
         int at = out.arrayOffset() + out.position();
+        byte[] bytes = out.array();
         long word = 0;
         int bits = 0;
         for (int i = 0; i < count; i++) {
@@ -109,8 +109,8 @@ public final class PackedIntegers {
         int width = kind & ~DELTA;
         int reference = in.getInt();
         int previous = kind == width ? 0 : in.getInt();
-        byte[] bytes = in.array();
         int at = in.arrayOffset() + in.position();
+        byte[] bytes = in.array();
         long mask = (1L << width) - 1;
         for (int i = from, bit = 0; i < to; i++, bit += width) {
             long word = (long) WORD.get(bytes, at + (bit >>> 3));

@@ -58,7 +58,8 @@ final class LabelSets {
 
     /** The code of the labels that were {@linkplain #append appended} to a buffer. */
     int code(ByteBuffer labels) {
-        return dictionary.code(labels.array(), 0, labels.position());
+        int from = labels.arrayOffset();
+        return dictionary.code(labels.array(), from, from + labels.position());
     }
 
     /** Returns the buffer, or a larger one, with one more label. */
