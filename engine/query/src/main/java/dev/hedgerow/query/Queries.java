@@ -454,9 +454,12 @@ public final class Queries {
 
     /**
      * Reads a branch into memory if a load has written much of it. It blocks, and does not fail.
+     *
+     * @param begins runs before that work, if there is any
      */
-    public void warmAfterLoad(Graph graph, String branch, WriteOutcome.Committed load) {
-        warm.afterLoad(graph, branch, load.counts().total());
+    public void warmAfterLoad(
+            Graph graph, String branch, WriteOutcome.Committed load, Runnable begins) {
+        warm.afterLoad(graph, branch, load.counts().total(), begins);
     }
 
     public Warm warmOperation() {

@@ -58,7 +58,7 @@ public final class Warm implements OperationType<Warm.Request> {
     }
 
     /** The load has committed, so a failure only leaves the work to the first query. */
-    void afterLoad(Graph graph, String branch, long loaded) {
+    void afterLoad(Graph graph, String branch, long loaded, Runnable begins) {
 
         var head = new ViewAddress.Head(branch);
         try {
@@ -66,6 +66,7 @@ public final class Warm implements OperationType<Warm.Request> {
             if (loaded >= LOADED_MIN
                     && isDue(loaded, rows(graph, head))
                     && releases.find(graph, branch).isEmpty()) {
+                begins.run();
                 var _ = versions.get(graph, head, clock.deadline(TIMEOUT));
             }
         } catch (RuntimeException e) {

@@ -29,7 +29,8 @@ final class WarmAfterLoadTest {
         queries.warmAfterLoad(
                 fixture.graph,
                 branch,
-                new WriteOutcome.Committed(fixture.mark("main", next++), counts, false));
+                new WriteOutcome.Committed(fixture.mark("main", next++), counts, false),
+                () -> {});
     }
 
     private long scans() {

@@ -62,6 +62,11 @@ public final class LoadEvents implements LoadRequest.Progress {
         }
     }
 
+    @Override
+    public void buildsColumns() {
+        client.report(rowsRead, 0, "rows committed", "building their columns");
+    }
+
     private static String megabytes(long bytes) {
         return String.format(Locale.ROOT, "%,.1f MB", bytes / 1e6);
     }

@@ -123,7 +123,8 @@ public final class LoadResource {
                         open,
                         load.branch(),
                         run -> charged(principal, open, load, run::progress, write).orThrow());
-        engine.queries().warmAfterLoad(open, load.branch(), committed);
+        engine.queries()
+                .warmAfterLoad(open, load.branch(), committed, load.progress()::buildsColumns);
         return RowViews.written(open, load.branch(), committed);
     }
 

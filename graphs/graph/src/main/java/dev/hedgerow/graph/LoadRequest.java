@@ -72,6 +72,9 @@ public record LoadRequest(
         default void written(long rows, long total, long bytes) {
             at(total, bytes);
         }
+
+        /** Tells that the load is committed, and that the engine reads its rows for queries. */
+        default void buildsColumns() {}
     }
 
     /** How a load treats rows without an explicit operation. */

@@ -3,7 +3,10 @@ package dev.hedgerow.store;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
@@ -13,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class TupleDecoder {
     /** The initial capacity for the elements of a tuple. */
     private static final int SOME = 4;
+
+    private static final VarHandle LONGS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private byte[] in;
     private int limit;
@@ -181,12 +187,7 @@ final class TupleDecoder {
     }
 
     private long eight() {
-        int begin = advance(8);
-        long value = 0;
-        for (int i = begin; i < begin + 8; i++) {
-            value = value << 8 | (in[i] & 0xff);
-        }
-        return value;
+        return (long) LONGS.get(in, advance(Long.BYTES));
     }
 
     double real() {

@@ -64,8 +64,8 @@ public final class IndexedRowWriter {
             Change.Kind kind,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> after) {
-        Ref ref = row.ref();
-        TypeChange change = pending.of(ref.type());
+        TypeRowCodec type = row.type().rows();
+        TypeChange change = pending.of(type.type().number());
         if (change == null) {
             plain(row, kind);
         } else {
@@ -75,13 +75,17 @@ public final class IndexedRowWriter {
             plain(prepared.map(each -> row.whole(each.stored())).orElse(row), kind);
             uniques.add(row, change, before, prepared);
         }
-        TypeRowCodec type = row.type().rows();
         if (owned.covers(type.type())) {
             owned.check(type.type(), row.place(), before, after).ifPresent(violations);
         }
-        if (type.isOpen()) {
+        // Few rows are invalid, and only these need the text of their place.
+        if (!type.violations(after, "").isEmpty()) {
             type.violations(after, row.place()).forEach(violations);
         }
+        if (!type.isDerived()) {
+            return;
+        }
+        Ref ref = row.ref();
         for (Constraint.Index index : type.indexes()) {
             Optional<Tuple> old = type.place(index, ref, before);
             Optional<Tuple> now = type.place(index, ref, after);

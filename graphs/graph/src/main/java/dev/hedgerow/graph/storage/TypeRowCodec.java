@@ -34,6 +34,7 @@ public final class TypeRowCodec {
     private static final byte REWRITTEN = 2;
 
     private final EntityType type;
+    private final boolean isOpen;
     private final RowCheck check;
     private final RowCodec codec;
     private final List<Constraint.Unique> uniques;
@@ -43,6 +44,7 @@ public final class TypeRowCodec {
 
     public TypeRowCodec(EntityType type) {
         this.type = type;
+        this.isOpen = OpenRow.isOpen(type);
         this.check = RowCheck.of(type);
         this.codec = new RowCodec(type.shape());
         this.uniques = type.shape().uniques();
@@ -158,7 +160,7 @@ public final class TypeRowCodec {
 
     /** Whether these are the nodes or relationships of an open graph. */
     public boolean isOpen() {
-        return OpenRow.isOpen(type);
+        return isOpen;
     }
 
     /**

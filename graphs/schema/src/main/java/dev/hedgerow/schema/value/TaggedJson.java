@@ -78,6 +78,9 @@ public final class TaggedJson {
 
     /** Parses all properties of an entity. CSV has them as JSON text. A null is no property. */
     static ParseResult properties(Object raw) {
+        if (raw instanceof OpenValues.ByName stored) {
+            return new ParseResult.Good(stored);
+        }
         Object tree =
                 raw instanceof String text
                         ? JsonTree.parse(text).map(JsonTree::root).orElse(raw)
@@ -108,7 +111,7 @@ public final class TaggedJson {
             case Integer number -> number.longValue();
             case BigInteger number -> number.longValueExact();
             case BigDecimal _, Float _ -> Double.valueOf(raw.toString());
-            case FloatList floats -> floats;
+
             case RealList reals -> new FloatList(reals.toDoubles());
             case List<?> list -> list.stream().map(TaggedJson::value).toList();
             case Map<?, ?> map when map.size() == 1 ->

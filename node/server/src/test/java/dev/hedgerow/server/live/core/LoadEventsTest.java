@@ -34,6 +34,7 @@ class LoadEventsTest {
                         server.ask(server.token(), "POST", "/v1/graphs/towns/load", rows, events);
                 assertThat(response.body())
                         .contains("rows read", " MB", "event: written", "\"read\":" + count);
+                assertThat(response.body().contains("building their columns")).isEqualTo(count > 1);
                 assertThat(rows(server)).isEqualTo(before + count);
             }
         }
