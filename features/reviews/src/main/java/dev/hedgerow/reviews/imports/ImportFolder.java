@@ -1,6 +1,5 @@
 package dev.hedgerow.reviews.imports;
 
-import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.imports.ConvertedBytes;
@@ -29,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
@@ -345,15 +343,9 @@ final class ImportFolder implements AutoCloseable {
     GraphRows proposeGraph(BiFunction<List<Path>, Path, GraphRows> reader) {
         return convert(rows -> {
             GraphRows made = reader.apply(paths(), rows);
-            Path file = made.rows();
-            Supplier<List<RowSource>> sources =
-                    () ->
-                            List.of(
-                                    JsonLines.of(
-                                            RowSource.bytes(file),
-                                            String.valueOf(file.getFileName()),
-                                            OptionalLong.of(file.toFile().length())));
-            proposal = Optional.of(new Converted(made.schema(), sources, LoadRequest.Mode.MERGE));
+            proposal =
+                    Optional.of(
+                            new Converted(made.schema(), made.sources(), LoadRequest.Mode.MERGE));
             return made;
         });
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RealList;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.OpenValues;
@@ -77,6 +78,9 @@ public final class TaggedJson {
 
     /** Parses all properties of an entity. CSV has them as JSON text. A null is no property. */
     static ParseResult properties(Object raw) {
+        if (raw instanceof OpenValues.ByName stored) {
+            return new ParseResult.Good(stored);
+        }
         Object tree =
                 raw instanceof String text
                         ? JsonTree.parse(text).map(JsonTree::root).orElse(raw)
@@ -107,6 +111,8 @@ public final class TaggedJson {
             case Integer number -> number.longValue();
             case BigInteger number -> number.longValueExact();
             case BigDecimal _, Float _ -> Double.valueOf(raw.toString());
+
+            case RealList reals -> new FloatList(reals.toDoubles());
             case List<?> list -> list.stream().map(TaggedJson::value).toList();
             case Map<?, ?> map when map.size() == 1 ->
                     tagged(
