@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +27,10 @@ class ImportFoldersTest {
         world.play(() -> {
             var environment = world.outside();
             var folders = new ImportFolders(root, environment);
-            folders.open("token", "left", () -> true).receive("a.csv", rows());
-            folders.open("token", "used", () -> true).receive("a.csv", rows());
+            folders.open("token", "left", () -> true).receive("a.csv", Optional.empty(), rows());
+            folders.open("token", "used", () -> true).receive("a.csv", Optional.empty(), rows());
             environment.clock().sleep(Duration.ofMinutes(20));
-            folders.find("token", "used").receive("b.csv", rows());
+            folders.find("token", "used").receive("b.csv", Optional.empty(), rows());
             environment.clock().sleep(Duration.ofMinutes(15));
 
             assertThat(root.toFile().list()).hasSize(1);
@@ -45,7 +46,7 @@ class ImportFoldersTest {
         world.play(() -> {
             var isValid = new AtomicBoolean(true);
             var folders = new ImportFolders(root, world.outside());
-            folders.open("token", "a", isValid::get).receive("a.csv", rows());
+            folders.open("token", "a", isValid::get).receive("a.csv", Optional.empty(), rows());
             world.outside().clock().sleep(Duration.ofMinutes(3));
             assertThat(root).isNotEmptyDirectory();
 
@@ -60,9 +61,10 @@ class ImportFoldersTest {
         var world = new SimulatedWorld(1);
         world.play(() -> {
             var folders = new ImportFolders(root, world.outside());
-            folders.open("other", "0", () -> true).receive("a.csv", rows());
+            folders.open("other", "0", () -> true).receive("a.csv", Optional.empty(), rows());
             for (int i = 0; i < 5; i++) {
-                folders.open("token", "" + i, () -> true).receive("a.csv", rows());
+                folders.open("token", "" + i, () -> true)
+                        .receive("a.csv", Optional.empty(), rows());
             }
 
             assertThat(root.toFile().list()).hasSize(5);
