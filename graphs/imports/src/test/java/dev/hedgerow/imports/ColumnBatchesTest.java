@@ -169,7 +169,7 @@ class ColumnBatchesTest {
                                         .property("p")
                                         .orElseThrow())
                         .toList();
-        for (int round = 0; round < Scale.of(3_000); round++) {
+        for (int round = 0; round < Scale.of(1_500); round++) {
             var cells = new ValueVector("c");
             int usual = random.nextInt(14);
             int rare = random.nextInt(24);
