@@ -5,8 +5,10 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphResource;
+import dev.hedgerow.core.LoadEvents;
 import dev.hedgerow.core.LoadResource;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.SchemaResource;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
@@ -39,10 +41,9 @@ final class ImportLoad {
 
     /**
      * @param branch of a graph that exists, which gets the rows
-     * @param progress gets the number of rows so far
+     * @param progress of the client
      */
-    public record Request(
-            String graph, String branch, String message, LoadRequest.Progress progress) {}
+    public record Request(String graph, String branch, String message, Progress progress) {}
 
     /**
      * What was loaded.
@@ -185,6 +186,29 @@ final class ImportLoad {
             boolean isPreview) {
         List<RowSource> sources = proposal.sources().get();
         var read = new AtomicLong();
+        var events = new LoadEvents(request.progress(), sources, core.environment().clock());
+        var reports =
+                new LoadRequest.Progress() {
+                    @Override
+                    public void at(long rows, long bytes) {
+                        folder.checkOpen();
+                        read.set(rows);
+                        progress.accept(rows);
+                        events.at(rows, bytes);
+                    }
+
+                    @Override
+                    public void written(long rows, long total, long bytes) {
+                        folder.checkOpen();
+                        progress.accept(total);
+                        events.written(rows, total, bytes);
+                    }
+
+                    @Override
+                    public void buildsColumns() {
+                        events.buildsColumns();
+                    }
+                };
         try {
             var load =
                     new LoadResource.Load(
@@ -192,12 +216,7 @@ final class ImportLoad {
                             sources,
                             request.message(),
                             Optional.empty(),
-                            (rows, bytes) -> {
-                                folder.checkOpen();
-                                read.set(rows);
-                                progress.accept(rows);
-                                request.progress().at(rows, bytes);
-                            },
+                            reports,
                             proposal.mode());
             WriteResult written =
                     isPreview

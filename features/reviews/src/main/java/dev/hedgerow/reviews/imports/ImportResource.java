@@ -54,7 +54,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +68,7 @@ public final class ImportResource {
     private static final int SAMPLE = 5;
     private static final int SAMPLED_FILES_MAX = 200;
     private static final int NAME_CHARACTERS = 6;
-    private static final int ROWS_PER_REPORT = 1000;
+
     private static final List<String> QUERIES =
             List.of("MATCH p = ()-->() RETURN p LIMIT 25", "MATCH (n) RETURN n LIMIT 25");
 
@@ -400,7 +399,7 @@ public final class ImportResource {
         Principal principal = call.principal();
         LoadImport body = request.body();
         ImportFolder folder = folders.find(principal.account(), id(request.id()));
-        return answer(
+        return Progress.reply(
                 call,
                 "written",
                 progress -> {
@@ -422,11 +421,7 @@ public final class ImportResource {
                                                     ? Parameters.branch(body.on())
                                                     : prefix + "import-" + shortId(),
                                             body.message().orElse("Import files"),
-                                            (rows, _) -> {
-                                                if (rows % ROWS_PER_REPORT == 0) {
-                                                    progress.read("rows", rows, 0);
-                                                }
-                                            }));
+                                            progress));
                     ImportLoad.Loaded loaded = run(load, body);
                     return new LoadedImport(loaded.written(), loaded.review());
                 });
@@ -448,13 +443,5 @@ public final class ImportResource {
     private String shortId() {
         String id = ids.body();
         return id.substring(id.length() - NAME_CHARACTERS);
-    }
-
-    private static Reply answer(Call call, String name, Function<InputFile.Progress, Object> work) {
-        return Progress.reply(
-                call,
-                name,
-                progress ->
-                        work.apply((unit, done, total) -> progress.report(done, total, unit, "")));
     }
 }
