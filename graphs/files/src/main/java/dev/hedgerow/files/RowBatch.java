@@ -29,10 +29,10 @@ public record RowBatch(
         String file,
         long[] lines,
         String type,
-        Map<String, ValueVector> values,
-        Optional<ValueVector> id,
-        List<ValueVector> from,
-        List<ValueVector> to)
+        Map<String, RawVector> values,
+        Optional<RawVector> id,
+        List<RawVector> from,
+        List<RawVector> to)
         implements RowSource.Part {
     /** Readers end a batch at this many rows, or when its vectors have {@link #BYTES}. */
     public static final int ROWS = 4096;
@@ -49,10 +49,10 @@ public record RowBatch(
 
     /** The estimated memory of the rows. */
     public long bytes() {
-        return vectors().mapToLong(ValueVector::bytes).sum();
+        return vectors().mapToLong(RawVector::bytes).sum();
     }
 
-    private Stream<ValueVector> vectors() {
+    private Stream<RawVector> vectors() {
         return Stream.of(values.values(), id.stream().toList(), from, to)
                 .flatMap(Collection::stream);
     }
@@ -82,8 +82,8 @@ public record RowBatch(
                                 raw));
     }
 
-    private static Optional<String> missing(String end, List<ValueVector> key, int row) {
-        for (ValueVector part : key) {
+    private static Optional<String> missing(String end, List<RawVector> key, int row) {
+        for (RawVector part : key) {
             if (part.isNull(row)) {
                 return Optional.of(
                         "the edge has no '%s': column '%s' is empty".formatted(end, part.name()));
@@ -92,7 +92,7 @@ public record RowBatch(
         return Optional.empty();
     }
 
-    private static List<Object> key(List<ValueVector> key, int row) {
+    private static List<Object> key(List<RawVector> key, int row) {
         var parts = new ArrayList<Object>(key.size());
         key.forEach(part -> parts.add(Objects.requireNonNull(part.raw(row))));
         return parts;

@@ -1,10 +1,10 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.Utf8Literals;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.NonFinite;
@@ -92,12 +92,12 @@ final class CellValue {
     }
 
     /** The cells of the column in a batch. */
-    ValueVector cells(RowBatch batch) {
+    RawVector cells(RowBatch batch) {
         return TableProfile.cells(batch, column.name());
     }
 
     /** The values of cells. If none changes, it is the same vector. */
-    ValueVector values(ValueVector cells) {
+    RawVector values(RawVector cells) {
         int unchanged = 0;
         while (unchanged < cells.size() && isValue(cells, unchanged)) {
             unchanged++;
@@ -105,11 +105,11 @@ final class CellValue {
         if (unchanged == cells.size()) {
             return cells;
         }
-        var values = ValueVector.withRoom(cells.name(), cells.size(), 0);
+        var values = RawVector.withRoom(cells.name(), cells.size(), 0);
         for (int row = 0; row < cells.size(); row++) {
             if (row < unchanged || isValue(cells, row)) {
                 values.add(cells, row);
-            } else if (cells.kind(row) != ValueVector.Kind.TEXT || !addParsed(cells, row, values)) {
+            } else if (cells.kind(row) != RawVector.Kind.TEXT || !addParsed(cells, row, values)) {
                 add(value(cells.raw(row)), values);
             }
         }
@@ -121,7 +121,7 @@ final class CellValue {
         return isKey ? key(cell) : of(cell);
     }
 
-    private boolean isValue(ValueVector cells, int row) {
+    private boolean isValue(RawVector cells, int row) {
         return switch (cells.kind(row)) {
             case NULL -> true;
             case TEXT -> isTextValue(cells, row);
@@ -136,7 +136,7 @@ final class CellValue {
         };
     }
 
-    private boolean isTextValue(ValueVector cells, int row) {
+    private boolean isTextValue(RawVector cells, int row) {
         if (isString()) {
             return !isKey || Cells.isStripped(cells, row);
         }
@@ -154,7 +154,7 @@ final class CellValue {
     }
 
     /** Appends the value of a text if it has a usual spelling. */
-    private boolean addParsed(ValueVector cells, int row, ValueVector values) {
+    private boolean addParsed(RawVector cells, int row, RawVector values) {
         if (readsIntegers) {
             long number = Cells.integer(cells, row);
             if (number != Utf8Literals.NONE) {
@@ -176,7 +176,7 @@ final class CellValue {
     }
 
     /** Appends a value as the reader of JSON would. */
-    private static void add(@Nullable Object value, ValueVector values) {
+    private static void add(@Nullable Object value, RawVector values) {
         switch (value) {
             case Double number -> values.addReal(number);
             case BigDecimal number when number.scale() == 0 -> {
@@ -285,7 +285,7 @@ final class CellValue {
     }
 
     /** Whether {@link #references} is the cell itself, which is not null. */
-    static boolean isOneReference(ColumnProfile column, ValueVector cells, int row) {
+    static boolean isOneReference(ColumnProfile column, RawVector cells, int row) {
         return switch (cells.kind(row)) {
             case NULL, OBJECT -> false;
             case TEXT ->

@@ -1,7 +1,7 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.TableDraft.Reference;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
@@ -146,7 +146,7 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
     }
 
     private static LongStream hashes(RowBatch batch, ColumnProfile column) {
-        ValueVector cells = TableProfile.cells(batch, column.name());
+        RawVector cells = TableProfile.cells(batch, column.name());
         return IntStream.range(0, cells.size())
                 .filter(row -> !cells.isNull(row) && !Cells.isNullWord(cells, row))
                 .mapToLong(row -> Cells.looseHash(cells, row));

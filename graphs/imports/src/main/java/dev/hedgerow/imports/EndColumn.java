@@ -1,7 +1,7 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.Row;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
@@ -130,8 +130,8 @@ final class EndColumn {
                                 ReferenceSearch.STEP,
                                 List.of(ids.name(), column.name()),
                                 batch -> {
-                                    ValueVector first = keys.values(keys.cells(batch));
-                                    ValueVector second = names.values(names.cells(batch));
+                                    RawVector first = keys.values(keys.cells(batch));
+                                    RawVector second = names.values(names.cells(batch));
                                     for (int row = 0; row < batch.size(); row++) {
                                         add.accept(first.raw(row), second.raw(row));
                                     }
@@ -141,13 +141,13 @@ final class EndColumn {
     }
 
     /** The keys of the nodes that cells name; null where a cell cannot name one. */
-    ValueVector keys(ValueVector cells) {
-        ValueVector converted = values.values(cells);
+    RawVector keys(RawVector cells) {
+        RawVector converted = values.values(cells);
         if (end.by().isEmpty()) {
             return converted;
         }
         boolean isInteger = end.target().key().getFirst().type() == ValueType.Scalar.I64;
-        var keys = new ValueVector(cells.name());
+        var keys = new RawVector(cells.name());
         for (int row = 0; row < cells.size(); row++) {
             Optional<String> key =
                     converted.isNull(row)
@@ -159,14 +159,14 @@ final class EndColumn {
     }
 
     /** The hashes of keys that are about to be resolved. */
-    long[] hashes(ValueVector keys) {
+    long[] hashes(RawVector keys) {
         long[] hashes = Cells.hashes(List.of(keys), keys.size());
         targets.known().prefetch(hashes);
         return hashes;
     }
 
     /** Whether a node has the key, or was created for an earlier row. */
-    boolean hasNode(ValueVector keys, int row) {
+    boolean hasNode(RawVector keys, int row) {
         if (keys.isNull(row)) {
             return false;
         }
@@ -186,7 +186,7 @@ final class EndColumn {
      *
      * @param created gets the row if it is the first to need a new node
      */
-    boolean resolve(ValueVector keys, int row, long hash, BitSet created) {
+    boolean resolve(RawVector keys, int row, long hash, BitSet created) {
         rows++;
         if (targets.known().contains(hash)) {
             matches++;

@@ -2,12 +2,12 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.Parquet;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.batch.BatchReader;
 import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.ReferenceNames;
@@ -455,8 +455,8 @@ public record InputFile(
         return part instanceof Row.NodeRow row ? withNulls(row) : part;
     }
 
-    private ValueVector withNulls(ValueVector cells) {
-        var replaced = new ValueVector(cells.name());
+    private RawVector withNulls(RawVector cells) {
+        var replaced = new RawVector(cells.name());
         for (int row = 0; row < cells.size(); row++) {
             if (cells.raw(row) instanceof String text && nulls.contains(text)) {
                 replaced.addNull();

@@ -1,6 +1,6 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.InputFile.TableColumn;
 import dev.hedgerow.imports.TableDraft.Reference;
@@ -352,7 +352,7 @@ final class ReferenceSearch {
             this.named = named;
         }
 
-        void add(ValueVector cells, long[] hashes) {
+        void add(RawVector cells, long[] hashes) {
             keys.prefetch(hashes);
             for (int row = 0; row < hashes.length; row++) {
                 if (CellValue.isOneReference(column, cells, row)) {
@@ -368,7 +368,7 @@ final class ReferenceSearch {
             }
         }
 
-        void addCopies(ValueVector cells, long[] hashes, ValueVector own, long[] ownHashes) {
+        void addCopies(RawVector cells, long[] hashes, RawVector own, long[] ownHashes) {
             for (int row = 0; row < hashes.length; row++) {
                 copies +=
                         hashes[row] == ownHashes[row] && !cells.isNull(row) && !own.isNull(row)

@@ -1,7 +1,7 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.Hash;
@@ -62,7 +62,7 @@ final class RowIdentity {
      * @param parts the ends of an edge, and then the key properties
      * @param before the number of earlier rows in the table
      */
-    record Keys(RowBatch batch, List<ValueVector> parts, long before) {
+    record Keys(RowBatch batch, List<RawVector> parts, long before) {
         boolean isComplete(int row) {
             for (int i = 0; i < parts.size(); i++) {
                 if (parts.get(i).isNull(row)) {
@@ -118,7 +118,7 @@ final class RowIdentity {
                             long inFile =
                                     inFiles.merge(batch.file(), (long) batch.size(), Long::sum)
                                             - batch.size();
-                            var parts = new ArrayList<ValueVector>();
+                            var parts = new ArrayList<RawVector>();
                             ends.forEach(end -> parts.add(end.keys(end.values().cells(batch))));
                             for (Property property : layout.type().key()) {
                                 CellValue column = columns.get(property);
@@ -141,8 +141,8 @@ final class RowIdentity {
      * The values of a key property without a column: the file or the number of each row, or else
      * null.
      */
-    private static ValueVector position(String property, RowBatch batch, long before) {
-        var values = new ValueVector(property);
+    private static RawVector position(String property, RowBatch batch, long before) {
+        var values = new RawVector(property);
         for (int row = 1; row <= batch.size(); row++) {
             values.add(
                     property.startsWith(ColumnNames.SOURCE_FILE)

@@ -1,9 +1,9 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.RowIdentity.Keys;
 import dev.hedgerow.imports.RowProblem.Kind;
@@ -145,8 +145,8 @@ final class TableConversion {
     /** The values of one column that name nodes, with lists flattened. */
     private static final class References {
         private final EndColumn column;
-        private final ValueVector cells;
-        private final ValueVector keys;
+        private final RawVector cells;
+        private final RawVector keys;
         private final long[] hashes;
 
         /** For each row, the position of its first value; then the number of values. */
@@ -156,7 +156,7 @@ final class TableConversion {
         private final BitSet created = new BitSet();
 
         /** For the end of an edge, which has one key in each row. */
-        References(EndColumn column, ValueVector keys) {
+        References(EndColumn column, RawVector keys) {
             this.column = column;
             this.cells = keys;
             this.keys = keys;
@@ -167,8 +167,8 @@ final class TableConversion {
         References(EndColumn column, RowBatch batch) {
             this.column = column;
             ColumnProfile profile = column.values().column();
-            ValueVector all = column.values().cells(batch);
-            cells = new ValueVector(all.name());
+            RawVector all = column.values().cells(batch);
+            cells = new RawVector(all.name());
             starts = new int[all.size() + 1];
             for (int row = 0; row < all.size(); row++) {
                 if (CellValue.isOneReference(profile, all, row)) {
@@ -207,7 +207,7 @@ final class TableConversion {
         private final Keys keys;
         private final RowBatch input;
         private final BatchWriter output;
-        private final Map<String, ValueVector> values = new LinkedHashMap<>();
+        private final Map<String, RawVector> values = new LinkedHashMap<>();
         private final List<References> references = new ArrayList<>();
         private final BitSet kept = new BitSet();
 
@@ -215,13 +215,13 @@ final class TableConversion {
             this.keys = keys;
             this.input = keys.batch();
             this.output = output;
-            Iterator<ValueVector> parts = keys.parts().iterator();
+            Iterator<RawVector> parts = keys.parts().iterator();
             ends.forEach(end ->
                     references.add(
                             layout.isEdge()
                                     ? new References(end, parts.next())
                                     : new References(end, input)));
-            var converted = new HashMap<Property, ValueVector>();
+            var converted = new HashMap<Property, RawVector>();
             layout.type().key().forEach(property -> converted.put(property, parts.next()));
             properties.forEach(
                     each -> converted.put(each.property(), each.values(each.cells(input))));
@@ -374,7 +374,7 @@ final class TableConversion {
         private void write() {
             var selected = new LinkedHashMap<>(values);
             selected.replaceAll((_, vector) -> Cells.select(vector, kept));
-            List<ValueVector> nodes =
+            List<RawVector> nodes =
                     layout.isEdge()
                             ? references.stream()
                                     .map(each -> Cells.select(each.keys, kept))
@@ -412,9 +412,9 @@ final class TableConversion {
         private void write(
                 EntityType type,
                 int[] rows,
-                Map<String, ValueVector> columns,
-                List<ValueVector> from,
-                List<ValueVector> to) {
+                Map<String, RawVector> columns,
+                List<RawVector> from,
+                List<RawVector> to) {
             var lines = new long[rows.length];
             Arrays.setAll(lines, i -> input.lines()[rows[i]]);
             output.write(
@@ -422,8 +422,8 @@ final class TableConversion {
                             input.file(), lines, type.name(), columns, Optional.empty(), from, to));
         }
 
-        private static ValueVector gathered(ValueVector cells, int[] rows) {
-            var gathered = new ValueVector(cells.name());
+        private static RawVector gathered(RawVector cells, int[] rows) {
+            var gathered = new RawVector(cells.name());
             for (int row : rows) {
                 gathered.add(cells, row);
             }

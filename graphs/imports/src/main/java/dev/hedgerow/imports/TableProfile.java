@@ -1,7 +1,7 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.DecimalMark;
@@ -181,7 +181,7 @@ final class TableProfile {
     }
 
     /** A column that was {@linkplain #read read}. */
-    static ValueVector cells(RowBatch batch, String column) {
+    static RawVector cells(RowBatch batch, String column) {
         return Objects.requireNonNull(batch.values().get(column));
     }
 

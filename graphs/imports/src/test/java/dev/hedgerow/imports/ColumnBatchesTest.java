@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.imports.batch.BatchReader;
@@ -99,7 +99,7 @@ class ColumnBatchesTest {
 
     private final long seed = Seeds.next();
 
-    private static void addRandom(ValueVector cells, int kind, Random random) {
+    private static void addRandom(RawVector cells, int kind, Random random) {
         long number = random.nextLong() >> random.nextInt(Long.SIZE);
         String time =
                 "2026-01-%02d %02d:30:00".formatted(1 + random.nextInt(28), random.nextInt(24));
@@ -170,7 +170,7 @@ class ColumnBatchesTest {
                                         .orElseThrow())
                         .toList();
         for (int round = 0; round < Scale.of(1_500); round++) {
-            var cells = new ValueVector("c");
+            var cells = new RawVector("c");
             int usual = random.nextInt(14);
             int rare = random.nextInt(24);
             for (int row = 0; row < 30; row++) {
@@ -193,7 +193,7 @@ class ColumnBatchesTest {
                                 batched,
                                 property.type().toString().matches("String|I64|Uuid|Date.*")
                                         && random.nextBoolean());
-                ValueVector values = converter.values(cells);
+                RawVector values = converter.values(cells);
                 for (int row = 0; row < cells.size(); row++) {
                     Object expected = converter.value(cells.raw(row));
                     if (!loaded(property, values.raw(row))

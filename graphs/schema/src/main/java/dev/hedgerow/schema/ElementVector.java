@@ -1,6 +1,6 @@
 package dev.hedgerow.schema;
 
-import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.store.TupleWriter;
 import java.util.BitSet;
 
@@ -13,13 +13,13 @@ public final class ElementVector {
     @FunctionalInterface
     interface Encoder {
         /** Returns false if the value is refused. */
-        boolean write(ValueVector raw, int row, TupleWriter out);
+        boolean write(RawVector raw, int row, TupleWriter out);
     }
 
     /**
      * @param refused gets the rows whose values are refused
      */
-    ElementVector(ValueVector raw, Encoder encoder, BitSet refused) {
+    ElementVector(RawVector raw, Encoder encoder, BitSet refused) {
         offsets = new int[raw.size() + 1];
         for (int row = 0; row < raw.size(); row++) {
             if (!encoder.write(raw, row, elements)) {

@@ -1,7 +1,7 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.PropertyValidator;
@@ -142,26 +142,26 @@ public final class RowCheck {
      *
      * @param refused gets the rows for which {@link #check} has the problems
      */
-    public ElementVector check(Property property, ValueVector raw, BitSet refused) {
+    public ElementVector check(Property property, RawVector raw, BitSet refused) {
         return new ElementVector(
                 raw, Objects.requireNonNull(columns.get(property.name()))::write, refused);
     }
 
     /** The same for generated ids, which can be null. Rows with unusual ones are refused too. */
-    public static ElementVector ids(ValueVector raw, BitSet refused) {
+    public static ElementVector ids(RawVector raw, BitSet refused) {
         return new ElementVector(raw, RowCheck::id, refused);
     }
 
-    private static boolean id(ValueVector raw, int row, TupleWriter out) {
-        if (raw.kind(row) == ValueVector.Kind.TEXT) {
+    private static boolean id(RawVector raw, int row, TupleWriter out) {
+        if (raw.kind(row) == RawVector.Kind.TEXT) {
             out.text(raw.text(), raw.textFrom(row), raw.textTo(row));
             int bytes = raw.textTo(row) - raw.textFrom(row);
             return bytes > 0 && bytes <= ID_MAX;
         }
-        if (raw.kind(row) == ValueVector.Kind.INTEGER) {
+        if (raw.kind(row) == RawVector.Kind.INTEGER) {
             out.element(Long.toString(raw.integer(row)));
         }
-        return raw.isNull(row) || raw.kind(row) == ValueVector.Kind.INTEGER;
+        return raw.isNull(row) || raw.kind(row) == RawVector.Kind.INTEGER;
     }
 
     /**

@@ -3,8 +3,8 @@ package dev.hedgerow.files.parquet;
 import dev.hedgerow.files.BatchSource;
 import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Parquet;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -177,7 +177,7 @@ public final class ParquetSource extends BatchSource {
         if (number < first) {
             return Optional.empty();
         }
-        var values = new LinkedHashMap<String, ValueVector>();
+        var values = new LinkedHashMap<String, RawVector>();
         assembler.take().forEach(vector -> values.put(vector.name(), vector));
         long[] rows = LongStream.rangeClosed(first, number).toArray();
         return Optional.of(

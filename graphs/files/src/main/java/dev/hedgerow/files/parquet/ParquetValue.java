@@ -1,7 +1,7 @@
 package dev.hedgerow.files.parquet;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
-import dev.hedgerow.files.ValueVector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -103,14 +103,14 @@ final class ParquetValue {
     }
 
     /** Like {@link #ofInteger}, without an object for the usual columns. */
-    static ObjLongConsumer<ValueVector> integerAppender(Field field) {
+    static ObjLongConsumer<RawVector> integerAppender(Field field) {
         LogicalType logical = field.logical();
         LongFunction<Object> raw = ofInteger(field);
         if (raw == PLAIN) {
-            return ValueVector::addInteger;
+            return RawVector::addInteger;
         }
         if (logical.isSetDATE() && field.is(Type.INT32)) {
-            return ValueVector::addDate;
+            return RawVector::addDate;
         }
         if (!logical.isSetTIMESTAMP()) {
             return (vector, number) -> vector.add(raw.apply(number));
@@ -129,7 +129,7 @@ final class ParquetValue {
     }
 
     /** Like {@link #ofBytes}, without an object for a string of ASCII. */
-    static BiConsumer<ValueVector, byte[]> bytesAppender(Field field) {
+    static BiConsumer<RawVector, byte[]> bytesAppender(Field field) {
         Function<byte[], Object> raw = ofBytes(field);
         boolean isText = isString(field) && !field.is(Type.INT96);
         return (vector, bytes) -> {

@@ -1,8 +1,8 @@
 package dev.hedgerow.files.parquet;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.ValueVector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -41,7 +41,7 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
 
     private final Field schema;
     private final Root root;
-    private ValueVector[] vectors = {};
+    private RawVector[] vectors = {};
     private int rows;
 
     /** The estimated memory of the current row, and of the earlier ones. */
@@ -60,13 +60,13 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
     }
 
     /** Returns the columns of the rows so far, and begins the next batch. */
-    List<ValueVector> take() {
-        List<ValueVector> taken = List.of(vectors);
+    List<RawVector> take() {
+        List<RawVector> taken = List.of(vectors);
         vectors =
                 schema.children().stream()
                         .map(Field::name)
-                        .map(ValueVector::new)
-                        .toArray(ValueVector[]::new);
+                        .map(RawVector::new)
+                        .toArray(RawVector[]::new);
         rows = 0;
         batchBytes = 0;
         return taken;
@@ -186,7 +186,7 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
                     values.clear();
                 });
             }
-            for (ValueVector vector : vectors) {
+            for (RawVector vector : vectors) {
                 if (vector.size() == rows) {
                     vector.addNull();
                 }
@@ -199,8 +199,8 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
     /** A top-level column of single values. */
     private final class FlatLeaf extends PrimitiveConverter {
         private final int column;
-        private final ObjLongConsumer<ValueVector> integer;
-        private final BiConsumer<ValueVector, byte[]> binary;
+        private final ObjLongConsumer<RawVector> integer;
+        private final BiConsumer<RawVector, byte[]> binary;
 
         FlatLeaf(Field field, int column) {
             this.column = column;

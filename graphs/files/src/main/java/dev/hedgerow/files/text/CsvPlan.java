@@ -3,10 +3,10 @@ package dev.hedgerow.files.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.files.CsvLayout;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.files.ValueVector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ final class CsvPlan {
     private final int[] unused;
 
     private final long[] lines = new long[RowBatch.ROWS];
-    private ValueVector[] vectors;
+    private RawVector[] vectors;
     private int size;
     private long bytes;
 
@@ -48,8 +48,8 @@ final class CsvPlan {
         vectors = vectors(header);
     }
 
-    private static ValueVector[] vectors(List<String> header) {
-        return header.stream().map(ValueVector::new).toArray(ValueVector[]::new);
+    private static RawVector[] vectors(List<String> header) {
+        return header.stream().map(RawVector::new).toArray(RawVector[]::new);
     }
 
     /** The names, with {@code .1}, {@code .2} appended to repeated ones, as pandas and R do. */

@@ -7,7 +7,7 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.RecordType;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.files.RawVector;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -73,7 +73,7 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
     }
 
     /** Appends a field to a vector: null if it is one of the words, and not quoted. */
-    void copy(int field, byte[][] nullWords, ValueVector target) {
+    void copy(int field, byte[][] nullWords, RawVector target) {
         int from = offsets[field];
         int to = offsets[field + 1];
         for (byte[] word : nullWords) {

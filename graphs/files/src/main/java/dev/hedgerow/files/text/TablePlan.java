@@ -1,9 +1,9 @@
 package dev.hedgerow.files.text;
 
 import dev.hedgerow.files.CsvLayout;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.kernel.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -122,8 +122,8 @@ public final class TablePlan {
     /**
      * @param columns all columns of the file, of which only those with a target need values
      */
-    public RowBatch batch(long[] lines, List<ValueVector> columns) {
-        var values = new LinkedHashMap<String, ValueVector>();
+    public RowBatch batch(long[] lines, List<RawVector> columns) {
+        var values = new LinkedHashMap<String, RawVector>();
         targets.forEach((target, own) -> {
             if (!mapping.isSpecial(target)) {
                 values.put(mapping.property(target), columns.get(own.getFirst()));
@@ -139,7 +139,7 @@ public final class TablePlan {
                 special(CsvLayout.TO, columns));
     }
 
-    private List<ValueVector> special(String target, List<ValueVector> columns) {
+    private List<RawVector> special(String target, List<RawVector> columns) {
         return mapping.isSpecial(target)
                 ? targets.getOrDefault(target, List.of()).stream().map(columns::get).toList()
                 : List.of();

@@ -1,8 +1,8 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
@@ -91,10 +91,10 @@ final class BatchEncoder {
         checkProperties(rows.of(type).check());
         hasGeneratedId =
                 type.key().isEmpty() && (!(type instanceof EdgeType edge) || edge.isMulti());
-        Optional<ValueVector> idColumn =
+        Optional<RawVector> idColumn =
                 Optional.ofNullable(batch.values().get(ID))
                         .filter(_ -> type.property(ID).isEmpty());
-        List<ValueVector> named = Stream.concat(batch.id().stream(), idColumn.stream()).toList();
+        List<RawVector> named = Stream.concat(batch.id().stream(), idColumn.stream()).toList();
         if (named.size() > (hasGeneratedId ? 1 : 0)
                 || given + (idColumn.isPresent() ? 1 : 0) < batch.values().size()
                 || ownKey.size() < type.key().size()) {
@@ -109,7 +109,7 @@ final class BatchEncoder {
     private void checkProperties(RowCheck check) {
         var columns = new TreeMap<Integer, ElementVector>();
         for (Property property : type.properties()) {
-            ValueVector raw = batch.values().get(property.name());
+            RawVector raw = batch.values().get(property.name());
             Optional<Object> value = property.defaultValue().filter(_ -> raw == null);
             if (raw != null) {
                 columns.put(property.number(), check.check(property, raw, irregular));
@@ -133,7 +133,7 @@ final class BatchEncoder {
         givenNumbers = Tuple.of(Tuple.ofAll(List.copyOf(columns.keySet()))).encode();
     }
 
-    private boolean checkEnd(RowCheck end, List<ValueVector> raw) {
+    private boolean checkEnd(RowCheck end, List<RawVector> raw) {
         List<Property> key = end.type().key();
         if (raw.size() != Math.max(1, key.size())) {
             return false;

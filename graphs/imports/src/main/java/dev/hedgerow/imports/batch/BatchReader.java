@@ -1,8 +1,8 @@
 package dev.hedgerow.imports.batch;
 
 import dev.hedgerow.files.BatchSource;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -81,7 +81,7 @@ public final class BatchReader extends BatchSource {
         List<String> properties = names();
         List<String> from = names();
         List<String> to = names();
-        var values = new LinkedHashMap<String, ValueVector>();
+        var values = new LinkedHashMap<String, RawVector>();
         for (String column : properties) {
             if (columns.isEmpty() || columns.get().contains(column)) {
                 values.put(column, vector(source, column, lines.length));
@@ -110,16 +110,16 @@ public final class BatchReader extends BatchSource {
         return names;
     }
 
-    private List<ValueVector> vectors(FileChannel source, List<String> names, int rows)
+    private List<RawVector> vectors(FileChannel source, List<String> names, int rows)
             throws IOException {
-        var vectors = new ArrayList<ValueVector>();
+        var vectors = new ArrayList<RawVector>();
         for (String each : names) {
             vectors.add(vector(source, each, rows));
         }
         return vectors;
     }
 
-    private ValueVector vector(FileChannel source, String column, int rows) throws IOException {
+    private RawVector vector(FileChannel source, String column, int rows) throws IOException {
         chunk.readFrom(source, size);
         return chunk.vector(column, rows);
     }

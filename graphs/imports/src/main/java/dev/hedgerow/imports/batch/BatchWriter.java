@@ -1,8 +1,8 @@
 package dev.hedgerow.imports.batch;
 
 import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -27,7 +27,7 @@ public final class BatchWriter implements AutoCloseable {
     private final DataOutputStream output;
     private final String name;
     private final Chunk chunk = new Chunk();
-    private final Map<String, ValueVector> collected = new LinkedHashMap<>();
+    private final Map<String, RawVector> collected = new LinkedHashMap<>();
     private final long[] lines = new long[RowBatch.ROWS / 4];
     private int rows;
 
@@ -46,7 +46,7 @@ public final class BatchWriter implements AutoCloseable {
                 collected.computeIfAbsent(column, _ -> nulls(column, rows)).add(value));
         lines[rows++] = line;
         long bytes = 0;
-        for (ValueVector vector : collected.values()) {
+        for (RawVector vector : collected.values()) {
             if (vector.size() < rows) {
                 vector.addNull();
             }
@@ -57,8 +57,8 @@ public final class BatchWriter implements AutoCloseable {
         }
     }
 
-    static ValueVector nulls(String column, int rows) {
-        var vector = new ValueVector(column);
+    static RawVector nulls(String column, int rows) {
+        var vector = new RawVector(column);
         while (vector.size() < rows) {
             vector.addNull();
         }
@@ -98,14 +98,14 @@ public final class BatchWriter implements AutoCloseable {
         chunk.putNumber(batch.values().size());
         batch.values().keySet().forEach(chunk::putString);
         var vectors = new ArrayList<>(batch.values().values());
-        for (List<ValueVector> end : List.of(batch.from(), batch.to())) {
+        for (List<RawVector> end : List.of(batch.from(), batch.to())) {
             chunk.putNumber(end.size());
             end.forEach(part -> chunk.putString(part.name()));
             vectors.addAll(end);
         }
         try {
             chunk.writeTo(output);
-            for (ValueVector vector : vectors) {
+            for (RawVector vector : vectors) {
                 chunk.putVector(vector);
                 chunk.writeTo(output);
             }

@@ -1,7 +1,7 @@
 package dev.hedgerow.imports.batch;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
-import dev.hedgerow.files.ValueVector;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // a file ends with its process
 final class Chunk {
-    private static final ValueVector.Kind[] KINDS = ValueVector.Kind.values();
+    private static final RawVector.Kind[] KINDS = RawVector.Kind.values();
     private static final int KIND_BITS = 3;
     private static final int NUMBER_BYTES_MAX = 10;
 
@@ -142,16 +142,16 @@ final class Chunk {
         return new String(text);
     }
 
-    void putVector(ValueVector vector) {
+    void putVector(RawVector vector) {
         int last = vector.size() - 1;
-        while (last >= 0 && vector.kind(last) != ValueVector.Kind.TEXT) {
+        while (last >= 0 && vector.kind(last) != RawVector.Kind.TEXT) {
             last--;
         }
         putNumber(last < 0 ? 0 : vector.textTo(last));
         for (int row = 0; row < vector.size(); row++) {
-            ValueVector.Kind kind = vector.kind(row);
+            RawVector.Kind kind = vector.kind(row);
             int length =
-                    kind == ValueVector.Kind.TEXT ? vector.textTo(row) - vector.textFrom(row) : 0;
+                    kind == RawVector.Kind.TEXT ? vector.textTo(row) - vector.textFrom(row) : 0;
             putNumber((long) length << KIND_BITS | kind.ordinal());
             switch (kind) {
                 case NULL -> {}
@@ -167,8 +167,8 @@ final class Chunk {
         }
     }
 
-    ValueVector vector(String name, int rows) {
-        var vector = ValueVector.withRoom(name, rows, count());
+    RawVector vector(String name, int rows) {
+        var vector = RawVector.withRoom(name, rows, count());
         for (int row = 0; row < rows; row++) {
             long head = number();
             switch (KINDS[(int) head & ((1 << KIND_BITS) - 1)]) {

@@ -2,9 +2,9 @@ package dev.hedgerow.imports.column;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hedgerow.files.RawVector;
+import dev.hedgerow.files.RawVector.Kind;
 import dev.hedgerow.files.Utf8Literals;
-import dev.hedgerow.files.ValueVector;
-import dev.hedgerow.files.ValueVector.Kind;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +26,7 @@ public final class Cells {
      * The value of an integer, or of a text that is exactly how one is printed; else {@link
      * Utf8Literals#NONE}.
      */
-    public static long integer(ValueVector cells, int row) {
+    public static long integer(RawVector cells, int row) {
         return switch (cells.kind(row)) {
             case INTEGER -> cells.integer(row);
             case TEXT -> integer(cells.text(), cells.textFrom(row), cells.textTo(row));
@@ -42,7 +42,7 @@ public final class Cells {
     }
 
     /** Whether a cell is a text that is not empty, and certainly has no whitespace around it. */
-    public static boolean isStripped(ValueVector cells, int row) {
+    public static boolean isStripped(RawVector cells, int row) {
         if (cells.kind(row) != Kind.TEXT) {
             return false;
         }
@@ -62,7 +62,7 @@ public final class Cells {
     }
 
     /** Like {@link ShapeProfile#isUuid}. */
-    public static boolean isUuid(ValueVector cells, int row) {
+    public static boolean isUuid(RawVector cells, int row) {
         if (cells.kind(row) != Kind.TEXT || cells.textTo(row) - cells.textFrom(row) != UUID_BYTES) {
             return false;
         }
@@ -79,7 +79,7 @@ public final class Cells {
     /**
      * Whether a cell is a date of the years 1 to 9999, also as a text such as {@code 2026-01-31}.
      */
-    public static boolean isDate(ValueVector cells, int row) {
+    public static boolean isDate(RawVector cells, int row) {
         return switch (cells.kind(row)) {
             case DATE -> Moments.isDay(cells.integer(row));
             case TEXT ->
@@ -93,7 +93,7 @@ public final class Cells {
      * The microseconds since 1970 of the usual spellings of {@link ValueFormat#DATE_TIME}; else
      * {@link Utf8Literals#NONE}.
      */
-    public static long instant(ValueVector cells, int row) {
+    public static long instant(RawVector cells, int row) {
         long micros =
                 switch (cells.kind(row)) {
                     case INSTANT -> cells.integer(row);
@@ -105,7 +105,7 @@ public final class Cells {
     }
 
     /** Like {@link ColumnProfile#isNullWord}. */
-    public static boolean isNullWord(ValueVector cells, int row) {
+    public static boolean isNullWord(RawVector cells, int row) {
         return cells.kind(row) == Kind.TEXT
                 && (!isStripped(cells, row)
                         || ColumnProfile.canBeNullWord(
@@ -115,12 +115,12 @@ public final class Cells {
     }
 
     /** The raw value of a cell that is not null. */
-    public static Object value(ValueVector cells, int row) {
+    public static Object value(RawVector cells, int row) {
         return Objects.requireNonNull(cells.raw(row));
     }
 
     /** The hash of a key. Null has that of the empty text. */
-    public static long hash(ValueVector cells, int row) {
+    public static long hash(RawVector cells, int row) {
         return switch (cells.kind(row)) {
             case TEXT -> hash(cells.text(), cells.textFrom(row), cells.textTo(row));
             case INTEGER ->
@@ -157,7 +157,7 @@ public final class Cells {
      * The hash of a cell before its column's format is known: whitespace does not count, and {@code
      * 17.0} is {@code 17}.
      */
-    public static long looseHash(ValueVector cells, int row) {
+    public static long looseHash(RawVector cells, int row) {
         if (!isStripped(cells, row)) {
             return cells.isNull(row) || cells.kind(row) == Kind.INTEGER
                     ? hash(cells, row)
@@ -178,9 +178,9 @@ public final class Cells {
     }
 
     /** For each row, the hash of its {@linkplain #hash keys} in several vectors. */
-    public static long[] hashes(List<ValueVector> parts, int rows) {
+    public static long[] hashes(List<RawVector> parts, int rows) {
         var hashes = new long[rows];
-        for (ValueVector part : parts) {
+        for (RawVector part : parts) {
             for (int row = 0; row < rows; row++) {
                 hashes[row] = combined(hashes[row], hash(part, row));
             }
@@ -189,9 +189,9 @@ public final class Cells {
     }
 
     /** The same of {@link #looseHash}. With one vector, these are the hashes of its cells. */
-    public static long[] looseHashes(List<ValueVector> parts, int rows) {
+    public static long[] looseHashes(List<RawVector> parts, int rows) {
         var hashes = new long[rows];
-        for (ValueVector part : parts) {
+        for (RawVector part : parts) {
             for (int row = 0; row < rows; row++) {
                 hashes[row] = combined(hashes[row], looseHash(part, row));
             }
@@ -205,11 +205,11 @@ public final class Cells {
     }
 
     /** Some cells of a vector, which is returned itself if these are all. */
-    public static ValueVector select(ValueVector cells, BitSet rows) {
+    public static RawVector select(RawVector cells, BitSet rows) {
         if (rows.cardinality() == cells.size()) {
             return cells;
         }
-        var selected = new ValueVector(cells.name());
+        var selected = new RawVector(cells.name());
         for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(row + 1)) {
             selected.add(cells, row);
         }

@@ -1,6 +1,6 @@
 package dev.hedgerow.imports.column;
 
-import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
 import java.util.BitSet;
@@ -133,7 +133,7 @@ public final class ColumnProfile {
      *
      * @param isTyped whether their file tells strings from numbers and nulls
      */
-    public void add(ValueVector cells, boolean isTyped) {
+    public void add(RawVector cells, boolean isTyped) {
         for (int row = 0; row < cells.size(); row++) {
             if (cells.isNull(row)) {
                 continue;
@@ -241,8 +241,8 @@ public final class ColumnProfile {
         return parsed != null;
     }
 
-    private void addDistinct(LongSet set, ValueVector cells, int row) {
-        if (cells.kind(row) == ValueVector.Kind.TEXT
+    private void addDistinct(LongSet set, RawVector cells, int row) {
+        if (cells.kind(row) == RawVector.Kind.TEXT
                 && cells.textTo(row) - cells.textFrom(row) > KEY_CHARACTERS_MAX) {
             addDistinct(set, Cells.value(cells, row));
         } else {

@@ -2,8 +2,8 @@ package dev.hedgerow.imports.column;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.Utf8Literals;
-import dev.hedgerow.files.ValueVector;
 import java.util.UUID;
 
 /**
@@ -36,7 +36,7 @@ final class Spellings {
 
     private Spellings() {}
 
-    static int of(ValueVector cells, int row) {
+    static int of(RawVector cells, int row) {
         return switch (cells.kind(row)) {
             case TEXT -> ofText(cells, row);
             case INTEGER -> ofInteger(cells.integer(row));
@@ -50,7 +50,7 @@ final class Spellings {
         };
     }
 
-    private static int ofText(ValueVector cells, int row) {
+    private static int ofText(RawVector cells, int row) {
         int number = ofNumber(cells.text(), cells.textFrom(row), cells.textTo(row), true);
         if (number != UNKNOWN) {
             return number;

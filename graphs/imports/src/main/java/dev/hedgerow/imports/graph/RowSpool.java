@@ -3,9 +3,9 @@ package dev.hedgerow.imports.graph;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.files.BatchSource;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.files.ValueVector;
 import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
@@ -133,11 +133,11 @@ final class RowSpool implements AutoCloseable {
             }
             int file = next.getInt(0);
             long end = read + RowBatch.BYTES;
-            var id = new ValueVector("id");
-            var names = new ValueVector(isOfNodes ? "labels" : "type");
-            var properties = new ValueVector("properties");
-            List<ValueVector> from = isOfNodes ? List.of() : List.of(new ValueVector("from"));
-            List<ValueVector> to = isOfNodes ? List.of() : List.of(new ValueVector("to"));
+            var id = new RawVector("id");
+            var names = new RawVector(isOfNodes ? "labels" : "type");
+            var properties = new RawVector("properties");
+            List<RawVector> from = isOfNodes ? List.of() : List.of(new RawVector("from"));
+            List<RawVector> to = isOfNodes ? List.of() : List.of(new RawVector("to"));
             for (;
                     next != null
                             && next.getInt(0) == file

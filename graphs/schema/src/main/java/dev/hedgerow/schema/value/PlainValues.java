@@ -1,9 +1,9 @@
 package dev.hedgerow.schema.value;
 
+import dev.hedgerow.files.RawVector;
+import dev.hedgerow.files.RawVector.Kind;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.Utf8Literals;
-import dev.hedgerow.files.ValueVector;
-import dev.hedgerow.files.ValueVector.Kind;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.store.TupleWriter;
 import java.time.LocalDate;
@@ -27,7 +27,7 @@ final class PlainValues {
     private PlainValues() {}
 
     /** Appends the element of a value, or returns false. */
-    static boolean write(ValueType type, ValueVector raw, int row, TupleWriter out) {
+    static boolean write(ValueType type, RawVector raw, int row, TupleWriter out) {
         if (type instanceof ValueType.VectorOf vector) {
             float[] components =
                     raw.kind(row) != Kind.TEXT
@@ -68,7 +68,7 @@ final class PlainValues {
         return element != null;
     }
 
-    private static boolean text(ValueVector raw, int row, TupleWriter out) {
+    private static boolean text(RawVector raw, int row, TupleWriter out) {
         if (raw.kind(row) != Kind.TEXT) {
             return false;
         }
@@ -93,7 +93,7 @@ final class PlainValues {
         return true;
     }
 
-    private static long integer(ValueVector raw, int row) {
+    private static long integer(RawVector raw, int row) {
         return switch (raw.kind(row)) {
             case INTEGER -> raw.integer(row);
             case TEXT -> Utf8Literals.integer(raw.text(), raw.textFrom(row), raw.textTo(row));
@@ -101,7 +101,7 @@ final class PlainValues {
         };
     }
 
-    private static long day(ValueVector raw, int row) {
+    private static long day(RawVector raw, int row) {
         return switch (raw.kind(row)) {
             case DATE -> raw.integer(row);
             case TEXT -> Utf8Literals.epochDay(raw.text(), raw.textFrom(row), raw.textTo(row));
@@ -109,7 +109,7 @@ final class PlainValues {
         };
     }
 
-    private static long micros(ValueVector raw, int row) {
+    private static long micros(RawVector raw, int row) {
         return switch (raw.kind(row)) {
             case INSTANT -> raw.integer(row);
             case TEXT -> Utf8Literals.epochMicros(raw.text(), raw.textFrom(row), raw.textTo(row));
@@ -117,7 +117,7 @@ final class PlainValues {
         };
     }
 
-    private static double f64(ValueVector raw, int row) {
+    private static double f64(RawVector raw, int row) {
         if (raw.kind(row) == Kind.REAL) {
             return raw.real(row);
         }
@@ -131,7 +131,7 @@ final class PlainValues {
     }
 
     /** A zero can be an underflow, which is refused. */
-    private static double f32(ValueVector raw, int row) {
+    private static double f32(RawVector raw, int row) {
         float number =
                 switch (raw.kind(row)) {
                     case REAL ->
@@ -145,7 +145,7 @@ final class PlainValues {
         return number != 0 && Math.abs(number) < F32_EXACT ? RealList.widened(number) : Double.NaN;
     }
 
-    private static @Nullable UUID uuid(ValueVector raw, int row) {
+    private static @Nullable UUID uuid(RawVector raw, int row) {
         if (raw.kind(row) == Kind.TEXT) {
             return Utf8Literals.uuid(raw.text(), raw.textFrom(row), raw.textTo(row));
         }

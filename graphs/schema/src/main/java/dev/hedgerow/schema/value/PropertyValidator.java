@@ -1,6 +1,6 @@
 package dev.hedgerow.schema.value;
 
-import dev.hedgerow.files.ValueVector;
+import dev.hedgerow.files.RawVector;
 import dev.hedgerow.kernel.RegularExpression;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint.Check;
@@ -81,13 +81,13 @@ public final class PropertyValidator {
      * Like {@link #read} for a value in a vector: appends its element unless it is null, or returns
      * false.
      */
-    public boolean write(ValueVector raw, int row, TupleWriter out) {
+    public boolean write(RawVector raw, int row, TupleWriter out) {
         if (raw.isNull(row)) {
             return property.nullable();
         }
         boolean mayBeTooLong =
                 (isKey || isUnique)
-                        && raw.kind(row) == ValueVector.Kind.TEXT
+                        && raw.kind(row) == RawVector.Kind.TEXT
                         && raw.textTo(row) - raw.textFrom(row) > SURELY_SHORT;
         if (ranges.isEmpty()
                 && rules.isEmpty()

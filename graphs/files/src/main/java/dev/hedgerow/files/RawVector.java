@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread appends the values; afterwards the vector is only read.
  */
-public final class ValueVector {
+@SuppressWarnings("EnumOrdinal") // a byte for each value
+public final class RawVector {
     /** The bytes of a value without its text or object. */
     private static final int SLOT_BYTES = Long.BYTES + 1;
 
@@ -57,13 +58,13 @@ public final class ValueVector {
     /**
      * @param name of the column in its file
      */
-    public ValueVector(String name) {
+    public RawVector(String name) {
         this.name = name;
     }
 
     /** An empty vector with room for this many values and bytes of text. */
-    public static ValueVector withRoom(String name, int values, int textBytes) {
-        var vector = new ValueVector(name);
+    public static RawVector withRoom(String name, int values, int textBytes) {
+        var vector = new RawVector(name);
         vector.kinds = new byte[Math.max(1, values)];
         vector.slots = new long[Math.max(1, values)];
         vector.text = new byte[textBytes];
@@ -156,7 +157,7 @@ public final class ValueVector {
     }
 
     /** Appends a value of another vector. */
-    public void add(ValueVector other, int row) {
+    public void add(RawVector other, int row) {
         switch (other.kind(row)) {
             case TEXT -> addText(other.text, other.textFrom(row), other.textTo(row));
             case OBJECT -> add(other.raw(row));
