@@ -3,6 +3,7 @@
  * to a node that does not have them.
  */
 import type { FileChoice, ImportProposal, LoadedImport } from "../base/api";
+import { count } from "../base/format";
 import { answered, lost, setSignedOut } from "../base/connection";
 import { NoAnswer, Problem, newKey, request, send } from "../base/request";
 
@@ -19,6 +20,9 @@ export interface Progress {
     done: number;
     /** 0 if it is not known. */
     total: number;
+    /** What the numbers belong to, if the text does not say that. */
+    step?: string;
+    detail?: string;
 }
 
 type OnProgress = (progress: Progress) => void;
@@ -159,8 +163,8 @@ export class ImportRun {
                 accept: "text/event-stream",
                 signal,
             });
-            return result<LoadedImport>(response, ({ done }) =>
-                onProgress({ text: "Loading the rows", done: Math.min(done, rows), total: rows }),
+            return result<LoadedImport>(response, ({ done, total, unit, text }) =>
+                onProgress({ text: "Loading", done, total, step: unit, detail: `${count(done)} ${unit}, ${text}` }),
             );
         };
         try {

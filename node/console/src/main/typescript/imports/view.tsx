@@ -42,10 +42,21 @@ async function answered(graph: string, queries: string[]): Promise<string[]> {
 }
 
 function Running({ progress, cancel }: { progress: Progress; cancel: () => void }) {
-    const { text, done, total } = progress;
+    const { text, done, total, step = text, detail } = progress;
+    const share = total ? done / total : 0;
+    const first = useRef({ step: "", share, time: 0 });
+    if (first.current.step !== step) {
+        first.current = { step, share, time: performance.now() };
+    }
+    const seconds = (performance.now() - first.current.time) / 1000;
+    const left = Math.ceil((seconds * (1 - share)) / (share - first.current.share));
+    const remaining = seconds >= 2 && left > 0 && Number.isFinite(left) ? `, ${count(left)} s left` : "";
     return (
         <div className="import-progress" role="status">
-            <span>{text} …</span>
+            <span>
+                {detail ? `${text}: ${detail}` : text}
+                {remaining} …
+            </span>
             <progress aria-label={text} max={total || 1} value={total ? done : undefined} />
             <Button small onClick={cancel}>
                 Cancel

@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Files for one load, which is one commit on a branch.
  *
- * @param nodes CSV files of nodes, as {@code Airport=airports.csv}, with renamed columns after a
- *     colon
- * @param edges CSV files of edges, as {@code Route=flights.csv:from=origin,to=destination}
+ * @param nodes CSV or Parquet files of nodes, as {@code Airport=airports.csv}, with renamed columns
+ *     after a colon
+ * @param edges CSV or Parquet files of edges, as {@code
+ *     Route=flights.csv:from=origin,to=destination}
  * @param rows JSONL files
  * @param message of the commit, may be empty
  * @param key the idempotency key; generated when null

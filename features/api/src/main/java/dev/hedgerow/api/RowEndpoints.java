@@ -184,7 +184,8 @@ public interface RowEndpoints {
      *
      * @param preview previews the load. Nothing is written.
      * @param nulls words for null in CSV files, separated by commas. An empty field is always null.
-     * @param node such as {@code Airport=airports.csv}
+     * @param node such as {@code Airport=airports.csv}. A name that ends with {@code .parquet} is a
+     *     Parquet file.
      * @param edge such as {@code Route=flights.csv:from=origin,to=destination,flights=count}
      * @param rows the names of JSONL files
      */

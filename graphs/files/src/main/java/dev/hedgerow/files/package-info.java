@@ -1,7 +1,7 @@
 /**
  * Streaming readers and writers of row files. CSV, JSON Lines and Parquet become one {@link
  * dev.hedgerow.files.RowSource stream of rows}, each with its position. Exports are JSON Lines of
- * the same shape.
+ * the same shape. Tables are read in {@linkplain dev.hedgerow.files.RowBatch column batches}.
  *
  * <p>A reader checks syntax only: that a line is JSON with the expected members, and that a record
  * has as many fields as the header. A malformed row becomes a {@link

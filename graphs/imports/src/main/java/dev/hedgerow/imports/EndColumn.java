@@ -154,6 +154,7 @@ final class EndColumn {
                             ? Optional.empty()
                             : lookup.get(Cells.hash(converted, row));
             keys.add(key.<Object>map(text -> isInteger ? Long.valueOf(text) : text).orElse(null));
+            Cells.checkRepeated(keys);
         }
         return keys;
     }

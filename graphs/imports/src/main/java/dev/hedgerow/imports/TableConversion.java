@@ -426,6 +426,7 @@ final class TableConversion {
             var gathered = new RawVector(cells.name());
             for (int row : rows) {
                 gathered.add(cells, row);
+                Cells.checkRepeated(gathered);
             }
             return gathered;
         }

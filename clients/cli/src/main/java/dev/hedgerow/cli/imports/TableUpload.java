@@ -4,6 +4,7 @@ import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ColumnChoice;
 import dev.hedgerow.api.Import.FileChoice;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableColumn;
@@ -84,7 +85,14 @@ final class TableUpload implements AutoCloseable {
 
     private static FileChoice choice(InputFile file) {
         var names = new HashMap<String, String>();
-        file.targets().forEach((property, column) -> names.put(column, property));
+        file.targets()
+                .forEach((property, column) -> {
+                    if (names.put(column, property) != null) {
+                        throw UsageErrors.of(
+                                "The column '%s' of %s is mapped to two properties: keep one, or use 'hedgerow load'"
+                                        .formatted(column, file.name()));
+                    }
+                });
         Map<String, TableColumn> references = file.choice().references();
         var columns = new HashMap<String, ColumnChoice>();
         Stream.of(names.keySet(), file.leftOut(), references.keySet())

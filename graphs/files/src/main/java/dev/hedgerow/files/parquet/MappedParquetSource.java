@@ -6,6 +6,8 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.files.text.TablePlan;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import java.nio.file.Path;
@@ -17,11 +19,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows of a Parquet file under a mapping. It holds memory only while they are read. */
 public final class MappedParquetSource extends BatchSource {
+    /**
+     * The values of a file have at most this many bytes, or {@link #EXPANSION_MAX} for each of its
+     * own.
+     */
+    private static final long BYTES_FREE = 1L << 30;
+
+    private static final int EXPANSION_MAX = 100;
+
     private final CsvLayout mapping;
     private final Path content;
     private final long bytes;
     private @Nullable ParquetSource source;
     private @Nullable TablePlan plan;
+    private long expanded;
     private boolean ended;
 
     public MappedParquetSource(CsvLayout mapping, Path content) {
@@ -52,6 +63,13 @@ public final class MappedParquetSource extends BatchSource {
             }
         }
         if (source.nextPart().orElse(null) instanceof RowBatch batch) {
+            expanded += batch.bytes() + (long) Long.BYTES * batch.size();
+            if (expanded > Math.max(BYTES_FREE, EXPANSION_MAX * bytes)) {
+                throw HedgerowException.of(
+                        Failure.LIMIT_EXCEEDED,
+                        "%s expands to more than %d times its size: write it without dictionaries and compression, or as CSV"
+                                .formatted(name(), EXPANSION_MAX));
+            }
             return Optional.of(
                     Objects.requireNonNull(plan)
                             .batch(batch.lines(), List.copyOf(batch.values().values())));

@@ -223,6 +223,10 @@ final class ParquetValue {
         return field.logical().isSetDECIMAL() || field.is(ConvertedType.DECIMAL);
     }
 
+    static boolean isWholeDecimal(Field field) {
+        return isDecimal(field) && scale(field) == 0;
+    }
+
     private static int scale(Field field) {
         int scale =
                 field.logical().isSetDECIMAL()

@@ -16,6 +16,9 @@ import java.util.function.IntPredicate;
 
 /** A {@link CsvLayout} that is resolved against the names of a file's columns. */
 public final class TablePlan {
+    /** Each target gets a copy of a value, which can have megabytes. */
+    private static final int TARGETS_MAX = 4;
+
     private final CsvLayout mapping;
     private final Map<String, List<Integer>> targets;
     private final Set<Integer> mapped;
@@ -43,6 +46,7 @@ public final class TablePlan {
             IntPredicate hasOwnName) {
         var resolved = new LinkedHashMap<String, List<Integer>>();
         var taken = new LinkedHashSet<Integer>();
+        var uses = new int[names.size()];
         for (var entry : targets(mapping).entrySet()) {
             var columns = new ArrayList<Integer>();
             for (var column : columns(mapping, entry.getKey(), entry.getValue(), names)) {
@@ -50,6 +54,14 @@ public final class TablePlan {
                 if (index < 0) {
                     return new Refused(
                             CsvErrors.noColumn(sourceLocation, entry.getKey(), column, names));
+                }
+                if (++uses[index] > TARGETS_MAX) {
+                    return new Refused(
+                            new Violation(
+                                    sourceLocation.toString(),
+                                    "the column '%s' has more than %d targets"
+                                            .formatted(column, TARGETS_MAX),
+                                    "copy its values with Cypher after the load"));
                 }
                 columns.add(index);
             }

@@ -38,6 +38,9 @@ final class BatchEncoder {
     /** The validator estimates a row at up to four times its size. */
     private static final int ROW_BYTES_MAX = RowCheck.ROW_BYTES_MAX / 5;
 
+    /** Only a huge row makes a batch this large, and its elements would be further copies. */
+    private static final int BATCH_BYTES_MAX = 4 * RowBatch.BYTES;
+
     private static final byte[] FORMAT = {TypeRowCodec.FORMAT};
     private static final String ID = "id";
 
@@ -83,7 +86,8 @@ final class BatchEncoder {
                 batch.isOfEdges()
                         ? rows.schema().edge(batch.type())
                         : rows.schema().node(batch.type());
-        return type.map(found -> new BatchEncoder(batch, found, mode, ids))
+        return type.filter(_ -> batch.bytes() <= BATCH_BYTES_MAX)
+                .map(found -> new BatchEncoder(batch, found, mode, ids))
                 .filter(encoder -> encoder.checkAll(rows));
     }
 

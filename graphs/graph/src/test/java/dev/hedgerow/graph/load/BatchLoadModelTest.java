@@ -18,6 +18,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import java.io.ByteArrayInputStream;
@@ -194,6 +195,22 @@ class BatchLoadModelTest {
                                             .startsWith("n.csv:10000: size:")
                                             .contains("1 more row"));
             assertThat(test.state(Branch.MAIN)).isEmpty();
+        }
+    }
+
+    @Test
+    void columnCannotBeCopiedWithoutLimit() {
+        try (var test = graph("node N { k: I64 @key  a: I64?  b: I64?  c: I64?  d: I64? }", -1)) {
+            var outcome =
+                    test.graph.load(
+                            request(Map.of("N=n.csv:k=x,a=x,b=x,c=x,d=x", "x\n1\n"), Mode.MERGE));
+
+            assertThatThrownBy(outcome::orThrow)
+                    .isInstanceOfSatisfying(
+                            HedgerowException.class,
+                            e ->
+                                    assertThat(e.violations().getFirst().problem())
+                                            .contains("more than 4 targets"));
         }
     }
 

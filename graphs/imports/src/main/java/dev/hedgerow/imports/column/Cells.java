@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RawVector.Kind;
 import dev.hedgerow.files.Utf8Literals;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +18,8 @@ import java.util.Objects;
  * to 18 digits never collide with each other.
  */
 public final class Cells {
+    private static final long REPEATED_BYTES_MAX = 16 << 20;
+
     private static final long SEED = 0xD6E8FEB86659FD93L;
     private static final long INTEGER_MAX = 999_999_999_999_999_999L;
     private static final int UUID_BYTES = 36;
@@ -214,5 +218,15 @@ public final class Cells {
             selected.add(cells, row);
         }
         return selected;
+    }
+
+    /** Fails if a vector has become too large, because it repeats a key for each reference. */
+    public static void checkRepeated(RawVector keys) {
+        if (keys.bytes() > REPEATED_BYTES_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The references of a few rows repeat more than %d MiB of keys at the column '%s': use shorter keys, or a file with one row for each reference"
+                            .formatted(REPEATED_BYTES_MAX >> 20, keys.name()));
+        }
     }
 }
