@@ -1263,7 +1263,7 @@ export interface LoadForm {
     preview?: boolean;
     /** Words for null in CSV files, separated by commas. An empty field is always null. */
     nulls?: string;
-    /** Such as `Airport=airports.csv` */
+    /** Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file. */
     node?: string[];
     /** Such as `Route=flights.csv:from=origin,to=destination,flights=count` */
     edge?: string[];

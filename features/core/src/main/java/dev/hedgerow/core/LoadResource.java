@@ -151,6 +151,10 @@ public final class LoadResource {
                 principal.account(),
                 account -> {
                     var progress = new Charge(account, max, read, load.progress());
+                    if (load.sources().stream().map(RowSource::name).anyMatch(Parquet::isNamed)) {
+                        // The size of such a file says nothing about that of its rows.
+                        progress.reserve(max);
+                    }
                     try {
                         return account.bind(
                                 () -> work.apply(request(principal, graph, load, progress)));
@@ -180,13 +184,16 @@ public final class LoadResource {
             this.caller = caller;
         }
 
+        void reserve(long total) {
+            if (total > reserved) {
+                account.reserve(total - reserved);
+                reserved = total;
+            }
+        }
+
         @Override
         public void at(long rows, long bytes) {
-            long more = Math.min(max, BUFFER_FACTOR * bytes) - reserved;
-            if (more > 0) {
-                account.reserve(more);
-                reserved += more;
-            }
+            reserve(Math.min(max, BUFFER_FACTOR * bytes));
             operation.accept(rows);
             caller.at(rows, bytes);
         }
@@ -304,7 +311,7 @@ public final class LoadResource {
         private void table(CsvLayout mapping, Optional<Set<String>> nulls) {
             Form.File file = file(mapping.file().toString());
             sources.add(
-                    Parquet.isNamed(mapping.file())
+                    Parquet.isNamed(file.name())
                             ? Parquet.of(mapping, file.onDisk().get())
                             : Csv.of(
                                     nulls.map(mapping::withNullWords).orElse(mapping),

@@ -29,8 +29,8 @@ public final class Parquet {
     }
 
     /** Whether the name of a file is that of this format. */
-    public static boolean isNamed(Path file) {
-        return file.toString().matches("(?is).*\\.(parquet|pq)");
+    public static boolean isNamed(String file) {
+        return file.matches("(?is).*\\.(parquet|pq)");
     }
 
     /**

@@ -8,6 +8,10 @@ import java.time.Duration;
 public final class ProgressBar implements AutoCloseable {
     private static final long PAUSE_NANOS = Duration.ofMillis(80).toNanos();
     private static final long ESTIMATE_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** A share that falls by more than this belongs to the next step. */
+    private static final double RESTART = 0.25;
+
     private static final int CELLS = 28;
     private static final Styled ERASE = new Styled("\r\u001b[K");
 
@@ -21,6 +25,7 @@ public final class ProgressBar implements AutoCloseable {
 
     private long stepNanos;
     private double stepShare;
+    private double lastShare;
 
     public ProgressBar(Terminal terminal, Clock clock) {
         this.terminal = terminal;
@@ -56,11 +61,12 @@ public final class ProgressBar implements AutoCloseable {
 
     /** Extrapolates the rate of the step, once that means something. */
     private String remaining(String label, double share, long now) {
-        if (!label.equals(step)) {
+        if (!label.equals(step) || share < lastShare - RESTART) {
             step = label;
             stepNanos = now;
             stepShare = share;
         }
+        lastShare = share;
         if (now - stepNanos < ESTIMATE_NANOS || share <= stepShare || share >= 1) {
             return "";
         }

@@ -27,6 +27,8 @@ class ProgressBarTest {
                 .contains("rows read", "50% 5 s left", "5,000, 2 MB");
         assertThat(after(5, 0, "rows written")).doesNotContain("left");
         assertThat(after(30, 2_500, "rows written")).contains("1 min 30 s left");
+        var _ = after(1, 9_500, "rows written");
+        assertThat(after(1, 10, "rows written")).doesNotContain("left");
     }
 
     private String after(int seconds, long done, String unit) {

@@ -35,7 +35,6 @@ final class ParquetValue {
     private static final int DIGITS_MAX = 1_000;
 
     private static final int NANOS_PER_MICRO = 1_000;
-    private static final LongFunction<Object> PLAIN = number -> number;
 
     private ParquetValue() {}
 
@@ -70,7 +69,7 @@ final class ParquetValue {
                             ? "24:00"
                             : LocalTime.ofNanoOfDay(Duration.of(time, unit).toNanos()).toString();
         }
-        return PLAIN;
+        return number -> number;
     }
 
     /** The conversion for a column of byte arrays. */
@@ -106,7 +105,19 @@ final class ParquetValue {
     static ObjLongConsumer<RawVector> integerAppender(Field field) {
         LogicalType logical = field.logical();
         LongFunction<Object> raw = ofInteger(field);
-        if (raw == PLAIN) {
+        boolean isAnnotated =
+                isUnsigned(field)
+                        || isDecimal(field)
+                        || logical.isSetDATE()
+                        || logical.isSetTIME()
+                        || logical.isSetTIMESTAMP()
+                        || field.is(
+                                ConvertedType.DATE,
+                                ConvertedType.TIME_MILLIS,
+                                ConvertedType.TIME_MICROS,
+                                ConvertedType.TIMESTAMP_MILLIS,
+                                ConvertedType.TIMESTAMP_MICROS);
+        if (!isAnnotated) {
             return RawVector::addInteger;
         }
         if (logical.isSetDATE() && field.is(Type.INT32)) {

@@ -322,6 +322,9 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
         private final List<Converter> children = new ArrayList<>();
         private final @Nullable Object[] values;
 
+        /** JSON repeats the names of the members for each value. */
+        private final long nameBytes;
+
         Group(Field field, String column, boolean isWrapper, Consumer<@Nullable Object> parent) {
             if (field.logical().isSetVARIANT()) {
                 throw new IllegalArgumentException(
@@ -332,6 +335,12 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
             this.isWrapper = isWrapper;
             this.parent = parent;
             values = new Object[field.children().size()];
+            nameBytes =
+                    isWrapper
+                            ? 0
+                            : field.children().stream()
+                                    .mapToLong(each -> each.name().length())
+                                    .sum();
             for (Field child : field.children()) {
                 int index = children.size();
                 Consumer<@Nullable Object> sink =
@@ -354,7 +363,7 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
 
         @Override
         public void start() {
-            count((long) VALUE_BYTES * values.length);
+            count((long) VALUE_BYTES * values.length + nameBytes);
             for (int i = 0; i < values.length; i++) {
                 values[i] = field.children().get(i).isRepeated() ? new ArrayList<>() : null;
             }

@@ -152,9 +152,7 @@ final class RowSpool implements AutoCloseable {
                 }
                 List<String> all = names(next);
                 names.add(isOfNodes ? all : all.getFirst());
-                properties.add(
-                        properties(
-                                Arrays.copyOfRange(next.array(), next.position(), next.limit())));
+                properties.add(properties(bytes(next, next.remaining())));
                 peeked = null;
             }
             return Optional.of(
@@ -175,6 +173,12 @@ final class RowSpool implements AutoCloseable {
                             to));
         }
 
+        private static byte[] bytes(ByteBuffer record, int length) {
+            var bytes = new byte[length];
+            record.get(bytes);
+            return bytes;
+        }
+
         private static UUID uuid(ByteBuffer record) {
             return new UUID(record.getLong(), record.getLong());
         }
@@ -183,8 +187,7 @@ final class RowSpool implements AutoCloseable {
             var names = new ArrayList<String>();
             for (int left = record.get(); left > 0; left--) {
                 int length = Byte.toUnsignedInt(record.get());
-                names.add(new String(record.array(), record.position(), length, UTF_8));
-                record.position(record.position() + length);
+                names.add(new String(bytes(record, length), UTF_8));
             }
             return names;
         }

@@ -3364,7 +3364,7 @@ components:
         mode: {type: string, enum: [merge, replace, insert, sync], default: merge}
         preview: {type: boolean, description: "Previews the load. Nothing is written."}
         nulls: {type: string, description: "Words for null in CSV files, separated by commas. An empty field is always null."}
-        node: {type: array, items: {type: string}, description: "Such as `Airport=airports.csv`"}
+        node: {type: array, items: {type: string}, description: "Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file."}
         edge: {type: array, items: {type: string}, description: "Such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
         rows: {type: array, items: {type: string}, description: "The names of JSONL files"}
         file: {type: array, items: {type: string, contentMediaType: "application/octet-stream"}}
