@@ -446,7 +446,7 @@ final class ImportFolder implements AutoCloseable {
     }
 
     /** Whether a request is using the files. */
-    boolean isBusy() {
+    private boolean isBusy() {
         return lock.isLocked();
     }
 

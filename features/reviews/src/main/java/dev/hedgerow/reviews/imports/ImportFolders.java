@@ -27,6 +27,10 @@ import java.util.function.BooleanSupplier;
 final class ImportFolders {
     private static final Duration IDLE_MAX = Duration.ofMinutes(30);
     private static final Duration CHECK = Duration.ofMinutes(1);
+
+    /** An import that has waited no longer is between two requests, and is not replaced. */
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
+
     private static final int OWNED_MAX = 4;
 
     /** The limit for a token whose imports are all running. */
@@ -73,7 +77,8 @@ final class ImportFolders {
             List<Key> own = folders.keySet().stream().filter(k -> k.token().equals(token)).toList();
             Optional<Key> idle =
                     own.stream()
-                            .filter(each -> !Objects.requireNonNull(folders.get(each)).isBusy())
+                            .filter(each ->
+                                    Objects.requireNonNull(folders.get(each)).isLeft(PAUSE_MAX))
                             .findFirst();
             if (own.size() >= OWNED_MAX && idle.isPresent()) {
                 replaced.add(folders.remove(idle.get()));

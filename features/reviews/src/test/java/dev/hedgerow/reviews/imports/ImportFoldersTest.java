@@ -63,6 +63,7 @@ class ImportFoldersTest {
             var folders = new ImportFolders(root, world.outside());
             folders.open("other", "0", () -> true).receive("a.csv", Optional.empty(), rows());
             for (int i = 0; i < 5; i++) {
+                world.outside().clock().sleep(Duration.ofMinutes(2));
                 folders.open("token", "" + i, () -> true)
                         .receive("a.csv", Optional.empty(), rows());
             }
@@ -70,6 +71,12 @@ class ImportFoldersTest {
             assertThat(root.toFile().list()).hasSize(5);
             assertThatThrownBy(() -> folders.find("token", "0")).hasMessageContaining("again");
             assertThat(folders.find("other", "0")).isNotNull();
+
+            for (int i = 0; i < 8; i++) {
+                folders.open("parallel", "" + i, () -> true)
+                        .receive("a.csv", Optional.empty(), rows());
+            }
+            assertThat(folders.find("parallel", "0")).isNotNull();
         });
     }
 }
