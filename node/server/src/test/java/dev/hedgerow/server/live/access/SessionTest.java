@@ -172,33 +172,20 @@ class SessionTest {
     void sessionsCountAgainstTheQuotasOfTheirToken() {
         List<String> sessions =
                 IntStream.range(0, 5).mapToObj(_ -> pair(signIn("token", server.token()))).toList();
-        for (int i = 0; i < sessions.size(); i++) {
+        // a token has 16 imports in use, whichever of its sessions began them
+        for (int i = 0; i <= 16; i++) {
             String file = "/v1/imports/i%d/files/a.csv".formatted(i);
-            assertThat(
-                            send(
-                                            server,
-                                            "PUT",
-                                            file,
-                                            "id\n1\n",
-                                            "Cookie",
-                                            sessions.get(i),
-                                            "Sec-Fetch-Site",
-                                            SAME_ORIGIN)
-                                    .statusCode())
-                    .isEqualTo(200);
+            var sent =
+                    send(
+                            server,
+                            "PUT",
+                            file,
+                            "id\n1\n",
+                            "Cookie",
+                            sessions.get(i % sessions.size()),
+                            "Sec-Fetch-Site",
+                            SAME_ORIGIN);
+            assertThat(sent.body()).contains(i < 16 ? "a.csv" : "overloaded");
         }
-
-        // a token has four imports, and a further one ends its oldest
-        var oldest =
-                send(
-                        server,
-                        "POST",
-                        "/v1/imports/i0/proposal",
-                        "{}",
-                        "Cookie",
-                        sessions.getFirst(),
-                        "Sec-Fetch-Site",
-                        SAME_ORIGIN);
-        assertThat(oldest.statusCode()).isEqualTo(404);
     }
 }
