@@ -31,6 +31,10 @@ public interface HeapSize {
     /** A single character beyond Latin-1 makes all characters of a string two bytes wide. */
     private static long characters(String text) {
         int length = text.length();
+        // A scan of millions of characters would delay the next check of a query's deadline.
+        if (length > 1 << 22) {
+            return 2L * length;
+        }
         // the header of a short string outweighs the difference
         for (int i = 0; length > 64 && i < length; i++) {
             if (text.charAt(i) > 0xFF) {

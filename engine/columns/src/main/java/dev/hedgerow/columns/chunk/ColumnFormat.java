@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The form of a column's chunks in files: {@code [1 B kind][4 B rows][4 B words of the null
- * bitmap][bitmap][values]}. Integers are {@linkplain PackedIntegers packed}. Texts are their ends
+ * bitmap][bitmap][values]}. Integers are {@linkplain PackedIntegers packed}. Strings are their ends
  * and their bytes. Objects are {@code [4 B pages][their places]}, and then each value that is not
  * null: {@linkplain #encoded itself}, or {@code [1 B tag][2 B page][2 B index][4 B size]} for one
  * on an overflow page.

@@ -45,7 +45,7 @@ public final class Cells {
         return isPadded ? Utf8Literals.NONE : Utf8Literals.integer(text, from, to);
     }
 
-    /** Whether a cell is a text that is not empty, and certainly has no whitespace around it. */
+    /** Whether a cell is a string that is not empty, and certainly has no whitespace around it. */
     public static boolean isStripped(RawVector cells, int row) {
         if (cells.kind(row) != Kind.TEXT) {
             return false;
