@@ -20,6 +20,7 @@ public final class SortBuffer {
     private static final int FEW = 16;
     private static final int BLOCK = 64;
     private static final int PLACE_BITS = 20;
+    private static final int DIGIT_BITS = 11;
     private static final int RECORDS_MAX = 1 << PLACE_BITS;
     private static final int BYTES_MIN = 1 << 16;
 
@@ -151,7 +152,7 @@ public final class SortBuffer {
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = number(offsets[begin + i], shared, i);
         }
-        Arrays.sort(numbers);
+        numbers = sorted(numbers);
         int[] before = Arrays.copyOfRange(offsets, begin, end);
         for (int i = 0; i < numbers.length; i++) {
             offsets[begin + i] = before[(int) numbers[i] & (RECORDS_MAX - 1)];
@@ -163,6 +164,39 @@ public final class SortBuffer {
                 first = i;
             }
         }
+    }
+
+    /**
+     * Many numbers get a radix sort (Knuth, TAOCP volume 3, section 5.2.5). It is stable, so it
+     * skips the positions.
+     */
+    private static long[] sorted(long[] numbers) {
+        if (numbers.length < 1 << DIGIT_BITS) {
+            Arrays.sort(numbers);
+            return numbers;
+        }
+        long[] from = numbers;
+        long[] to = new long[numbers.length];
+        for (int shift = PLACE_BITS; shift < Long.SIZE; shift += DIGIT_BITS) {
+            var next = new int[(1 << DIGIT_BITS) + 1];
+            for (long number : from) {
+                next[digit(number, shift) + 1]++;
+            }
+            for (int digit = 1; digit < next.length; digit++) {
+                next[digit] += next[digit - 1];
+            }
+            for (long number : from) {
+                to[next[digit(number, shift)]++] = number;
+            }
+            long[] spare = from;
+            from = to;
+            to = spare;
+        }
+        return from;
+    }
+
+    private static int digit(long number, int shift) {
+        return (int) ((number ^ Long.MIN_VALUE) >>> shift) & ((1 << DIGIT_BITS) - 1);
     }
 
     private void sortAlike(int begin, int end, int outOf) {

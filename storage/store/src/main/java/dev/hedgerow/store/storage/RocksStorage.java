@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
@@ -100,11 +99,8 @@ public final class RocksStorage implements Storage {
         // with the default of 64 shards, small caches are many times slower
         cache = new LRUCache(memoryBytes, 2);
         buffers = new WriteBufferManager(BUFFERS * buffer, cache);
-        var table =
-                new BlockBasedTableConfig()
-                        .setBlockCache(cache)
-                        .setFilterPolicy(new BloomFilter(10))
-                        .setFormatVersion(5);
+        // Files have no Bloom filter, because a read of a versioned key is a seek, which uses none.
+        var table = new BlockBasedTableConfig().setBlockCache(cache).setFormatVersion(5);
         options =
                 ObsoleteFiles.options()
                         .setCreateIfMissing(true)

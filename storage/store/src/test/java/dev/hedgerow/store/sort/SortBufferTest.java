@@ -61,6 +61,13 @@ final class SortBufferTest {
     }
 
     @Test
+    void thousandsOfKeysAreSortedStably() {
+        var random = new Random(seed);
+        assertSortsLikeASort(keys(random, 20_000, 3, 1));
+        assertSortsLikeASort(keys(random, 20_000, 20, 127));
+    }
+
+    @Test
     void zerosOfDifferentLengthAreSorted() {
         var keys = new ArrayList<byte[]>();
         for (int length = 200; length >= 0; length--) {
