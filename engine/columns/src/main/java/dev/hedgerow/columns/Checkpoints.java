@@ -7,15 +7,24 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Threads;
 import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes versions that are in memory to snapshot files in the background, so that the next start
@@ -34,12 +43,28 @@ final class Checkpoints {
     /** Bounds the write amplification: the bytes of a checkpoint for each change since the last. */
     private static final int BYTES_PER_CHANGE_MAX = 4_096;
 
+    /**
+     * A checkpoint is followed by a pause of so many times its duration, which bounds its share of
+     * a CPU.
+     */
+    private static final int PAUSE_FACTOR = 50;
+
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(15);
+
     private final SnapshotFolder folder;
     private final Threads threads;
+    private final Clock clock;
     private final Map<GraphId, Unsaved> unsaved = new ConcurrentHashMap<>();
 
     /** The graphs whose checkpoint is being written, or waits for that. */
     private final Set<GraphId> pending = ConcurrentHashMap.newKeySet();
+
+    /**
+     * The graphs in a pause, with the newest version that became due in it. The cache decides
+     * whether that stays.
+     */
+    private final Map<GraphId, WeakReference<@Nullable GraphVersion>> paused =
+            new ConcurrentHashMap<>();
 
     /** One file is written at a time. */
     private final ReentrantLock writer = new ReentrantLock();
@@ -49,9 +74,10 @@ final class Checkpoints {
     /** The changed rows of {@code main} from the last checkpoint up to a commit. */
     private record Unsaved(long changes, CommitTimestamp commit) {}
 
-    Checkpoints(SnapshotFolder folder, Threads threads) {
+    Checkpoints(SnapshotFolder folder, Environment environment) {
         this.folder = folder;
-        this.threads = threads;
+        this.threads = environment.threads();
+        this.clock = environment.clock();
     }
 
     /** Counts the changes that led to a version, and writes it if enough have come together. */
@@ -71,7 +97,9 @@ final class Checkpoints {
                                         ? new Unsaved(old.changes() + changes, next.commit())
                                         : old);
         long due = Math.max(rows / CHANGED_SHARE, version.bytes() / BYTES_PER_CHANGE_MAX);
-        if (now.changes() >= due && now.commit().equals(version.commit())) {
+        if (now.changes() >= due
+                && now.commit().equals(version.commit())
+                && paused.replace(graph.id(), new WeakReference<>(version)) == null) {
             start(graph, version);
         }
     }
@@ -82,25 +110,46 @@ final class Checkpoints {
             return;
         }
         unsaved.put(graph.id(), new Unsaved(0, version.commit()));
+        // A lambda with the version would keep it in memory during the pause.
+        var handedOver = new AtomicReference<@Nullable GraphVersion>(version);
         var _ =
                 threads.start(
                         "checkpoint",
-                        () -> {
-                            writer.lock();
-                            try {
-                                if (!isClosed) {
-                                    write(graph, version);
-                                }
-                            } catch (HedgerowException e) {
-                                LOG.log(
-                                        Level.WARNING,
-                                        "A graph was not written to a file for the next start",
-                                        e);
-                            } finally {
-                                pending.remove(graph.id());
-                                writer.unlock();
-                            }
-                        });
+                        () ->
+                                pause(
+                                        graph,
+                                        timed(
+                                                graph,
+                                                Objects.requireNonNull(
+                                                        handedOver.getAndSet(null)))));
+    }
+
+    private Duration timed(Graph graph, GraphVersion version) {
+        writer.lock();
+        long begun = clock.nanos();
+        try {
+            if (!isClosed) {
+                write(graph, version);
+            }
+        } catch (HedgerowException e) {
+            LOG.log(Level.WARNING, "A graph was not written to a file for the next start", e);
+        } finally {
+            pending.remove(graph.id());
+            writer.unlock();
+        }
+        return Duration.ofNanos(clock.nanos() - begun);
+    }
+
+    private void pause(Graph graph, Duration written) {
+        if (paused.putIfAbsent(graph.id(), new WeakReference<>(null)) != null) {
+            return;
+        }
+        clock.sleep(Collections.min(List.of(written.multipliedBy(PAUSE_FACTOR), PAUSE_MAX)));
+        WeakReference<@Nullable GraphVersion> newest = paused.remove(graph.id());
+        GraphVersion due = newest == null ? null : newest.get();
+        if (due != null && !isClosed) {
+            start(graph, due);
+        }
     }
 
     private void write(Graph graph, GraphVersion version) {
@@ -120,6 +169,7 @@ final class Checkpoints {
     /** Returns whether no checkpoint of the graph is unfinished. */
     boolean forget(GraphId graph) {
         unsaved.remove(graph);
+        paused.remove(graph);
         return !pending.contains(graph);
     }
 

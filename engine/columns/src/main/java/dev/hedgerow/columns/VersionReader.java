@@ -100,8 +100,7 @@ final class VersionReader {
     private static Files files(long budget, Environment environment, Path folder) {
         var cache = new ChunkCache(budget);
         var snapshots = new SnapshotFolder(folder, cache);
-        return new Files(
-                snapshots, cache, environment, new Checkpoints(snapshots, environment.threads()));
+        return new Files(snapshots, cache, environment, new Checkpoints(snapshots, environment));
     }
 
     /**

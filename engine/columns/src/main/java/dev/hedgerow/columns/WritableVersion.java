@@ -8,6 +8,8 @@ import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A private version of a graph for one statement that changes it. Nothing is stored until the rows
@@ -16,6 +18,7 @@ import java.util.List;
 public final class WritableVersion {
     private final GraphVersion base;
     private final WritableTables data;
+    private @Nullable ReadSet reads;
 
     /**
      * @param environment its randomness gives new entities their ids
@@ -36,20 +39,34 @@ public final class WritableVersion {
      * @param version the graph with all changes, for the entities in the result
      * @param rows make the base version equal to it, at most one for each entity. A long list
      *     computes its elements while it is read.
-     * @param reads what the rows depend on
+     * @param readSet computes what the rows depend on, which only a serializable transaction needs
      * @param touched the entities that were written, also those that are unchanged in the end; new
      *     ones only if another transaction can name them
      */
     public record Changes(
-            GraphVersion version, List<Change> rows, ReadSet reads, List<EntityKey> touched) {
+            GraphVersion version,
+            List<Change> rows,
+            Supplier<ReadSet> readSet,
+            List<EntityKey> touched) {
         public Changes {
             touched = List.copyOf(touched);
+        }
+
+        public ReadSet reads() {
+            return readSet.get();
         }
     }
 
     /** Ends the statement. */
     public Changes finish() {
         var version = base.with(data.finish());
-        return new Changes(version, data.changes(), data.reads(base.commit()), data.touched());
+        return new Changes(version, data.changes(), this::reads, data.touched());
+    }
+
+    private ReadSet reads() {
+        if (reads == null) {
+            reads = data.reads(base.commit());
+        }
+        return reads;
     }
 }

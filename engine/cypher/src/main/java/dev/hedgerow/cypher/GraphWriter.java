@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the version of the graph that a statement works on. The same statement sees the changes.
@@ -70,11 +71,13 @@ public interface GraphWriter {
         return createRelationship(type, source, target, properties);
     }
 
-    /** Replaces all properties of a node. */
-    void setNodeProperties(long node, Map<String, Object> properties);
-
-    /** Replaces all properties of a relationship. */
-    void setRelationshipProperties(long relationship, Map<String, Object> properties);
+    /**
+     * Assigns some properties of a node or relationship, and keeps the others.
+     *
+     * @param assigned null removes a property; the writer can replace the values by their stored
+     *     form
+     */
+    void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned);
 
     void addLabels(long node, Set<String> labels);
 

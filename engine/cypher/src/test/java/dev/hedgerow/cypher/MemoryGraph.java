@@ -332,13 +332,10 @@ public final class MemoryGraph implements GraphData, GraphWriter {
     }
 
     @Override
-    public void setNodeProperties(long node, Map<String, Object> properties) {
-        replace(node(node).properties, properties);
-    }
-
-    @Override
-    public void setRelationshipProperties(long relationship, Map<String, Object> properties) {
-        replace(relationship(relationship).properties, properties);
+    public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
+        Map<String, Object> properties =
+                isNode ? node(number).properties : relationship(number).properties;
+        assigned.forEach((name, value) -> properties.compute(name, (_, _) -> value));
     }
 
     @Override

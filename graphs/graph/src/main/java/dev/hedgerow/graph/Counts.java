@@ -43,7 +43,11 @@ public record Counts(Map<String, OfType> byType) {
 
     /** The number of changed rows of all types. */
     public long total() {
-        return byType.values().stream().mapToLong(OfType::total).sum();
+        long total = 0;
+        for (OfType each : byType.values()) {
+            total += each.total();
+        }
+        return total;
     }
 
     /** The counts of two commits together. */

@@ -185,7 +185,22 @@ public record OpenRow(
 
     /** Whether the id must be retired when the row changes to this one. */
     public boolean losesIdentityTo(OpenRow after) {
-        return !identity.isEmpty() && !identityText().equals(after.identityText());
+        return !identity.isEmpty()
+                && !hasIdentityOf(after)
+                && !identityText().equals(after.identityText());
+    }
+
+    /** Most changes leave the values of the identity alone, and need no canonical text. */
+    private boolean hasIdentityOf(OpenRow other) {
+        for (String part : identity) {
+            String name = part.substring(Math.min(1, part.length()));
+            if (part.startsWith(":")
+                    ? labels.contains(name) != other.labels.contains(name)
+                    : !Objects.equals(properties.get(name), other.properties.get(name))) {
+                return false;
+            }
+        }
+        return identity.equals(other.identity);
     }
 
     /**

@@ -89,6 +89,49 @@ public final class OpenValues {
             this.values = values;
         }
 
+        /** The first entries of two arrays, whose names are sorted and distinct. */
+        public static ByName ofSorted(String[] names, Object[] values, int size) {
+            return new ByName(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
+        }
+
+        /** These properties after assignments; null removes one. */
+        public ByName with(Map<String, ? extends @Nullable Object> assigned) {
+            String[] changed = assigned.keySet().toArray(new String[0]);
+            Arrays.sort(changed);
+            var allNames = new String[names.length + changed.length];
+            var allValues = new Object[allNames.length];
+            int size = 0;
+            for (int old = 0, next = 0; old < names.length || next < changed.length; ) {
+                int order =
+                        old == names.length
+                                ? 1
+                                : next == changed.length ? -1 : names[old].compareTo(changed[next]);
+                String name = order <= 0 ? names[old] : changed[next];
+                Object value = order < 0 ? values[old] : assigned.get(changed[next++]);
+                old += order <= 0 ? 1 : 0;
+                if (value != null) {
+                    allNames[size] = name;
+                    allValues[size++] = value;
+                }
+            }
+            return ofSorted(allNames, allValues, size);
+        }
+
+        /** The name at a position in the order of the names. */
+        public String name(int position) {
+            return names[position];
+        }
+
+        /** The value of {@link #name}. */
+        public Object value(int position) {
+            return values[position];
+        }
+
+        @Override
+        public List<Object> values() {
+            return Collections.unmodifiableList(Arrays.asList(values));
+        }
+
         /** The properties themselves if they have this form. */
         public static ByName of(Map<String, ?> properties) {
             return properties instanceof ByName sorted ? sorted : new ByName(properties);

@@ -2,6 +2,7 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.RawVector;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.value.PropertyValidator;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +37,9 @@ public final class RowCheck {
     private static final int SURELY_SMALL = 1000;
 
     private static final int SMALL = 16;
+
+    /** No value without a length is larger; the largest is a time with the name of its zone. */
+    private static final int OTHER_BYTES_MAX = 128;
 
     private static final int ID_MAX = 255;
     private static final Pattern EPOCH_DAY = Pattern.compile("-?[0-9]{1,7}");
@@ -188,7 +193,7 @@ public final class RowCheck {
 
     private Outcome withSizes(
             Map<Integer, @Nullable Object> values, String place, List<Violation> violations) {
-        if (violations.isEmpty() && hasLargeValues) {
+        if (violations.isEmpty() && hasLargeValues && sizeMax(values.values()) > ROW_BYTES_MAX) {
             rowSize(values, place, violations);
         }
         if (violations.isEmpty() && key.size() > 1) {
@@ -253,6 +258,33 @@ public final class RowCheck {
                             "the row has %,d bytes; %,d are allowed"
                                     .formatted(bytes, ROW_BYTES_MAX)));
         }
+    }
+
+    /**
+     * An upper bound of the encoded size, which saves most rows their encoding. Escapes double at
+     * most.
+     */
+    private static long sizeMax(@Nullable Object value) {
+        return OTHER_BYTES_MAX
+                + switch (value) {
+                    case null -> 0;
+                    case String text -> 4L * text.length();
+                    case Long _ -> 0;
+                    case OpenValues.ByName properties ->
+                            sizeMax(properties.names()) + sizeMax(properties.values());
+                    case Json json -> 4L * json.text().length();
+                    case Blob blob -> 2L * blob.bytes().length;
+                    case Vector vector -> 2L * Float.BYTES * vector.components().length;
+                    case FloatList floats -> (2L * Double.BYTES) * floats.size();
+                    case Collection<?> list -> {
+                        long bytes = 0;
+                        for (Object each : list) {
+                            bytes += sizeMax(each);
+                        }
+                        yield bytes;
+                    }
+                    default -> 0;
+                };
     }
 
     private static long size(Object element) {

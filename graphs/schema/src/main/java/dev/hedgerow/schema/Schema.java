@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,8 @@ public final class Schema {
 
     private final Map<Integer, List<EdgeType>> declarations = new LinkedHashMap<>();
     private final List<EmbeddedProperty> embedded;
+    private final List<LabelRule> labelRules;
+    private final Map<Boolean, Set<String>> indexed;
 
     /**
      * Vectors that the node computes from a text property: an optional vector with {@code @embed},
@@ -118,6 +121,20 @@ public final class Schema {
                         .flatMap(Schema::embeddedIn)
                         .distinct()
                         .toList();
+        this.labelRules =
+                Stream.<EntityType>concat(this.nodes.stream(), this.edges.stream())
+                        .flatMap(type -> type.constraints().stream())
+                        .flatMap(each -> each.labelRule().stream())
+                        .toList();
+        this.indexed =
+                labelRules.stream()
+                        .filter(rule -> rule.kind().hasIndex())
+                        .collect(
+                                Collectors.partitioningBy(
+                                        LabelRule::isOfNodes,
+                                        Collectors.flatMapping(
+                                                rule -> rule.properties().stream(),
+                                                Collectors.toSet())));
     }
 
     /** The vectors that the node computes for the rows of a stored type. */
@@ -183,10 +200,12 @@ public final class Schema {
 
     /** The indexes, constraints and merge policies of an open graph; those of nodes first. */
     public List<LabelRule> labelRules() {
-        return Stream.<EntityType>concat(nodes.stream(), edges.stream())
-                .flatMap(type -> type.constraints().stream())
-                .flatMap(each -> each.labelRule().stream())
-                .toList();
+        return labelRules;
+    }
+
+    /** The properties of an open graph that have an index for some label or type. */
+    public Set<String> indexed(boolean ofNodes) {
+        return Collections.unmodifiableSet(Objects.requireNonNull(indexed.get(ofNodes)));
     }
 
     /**

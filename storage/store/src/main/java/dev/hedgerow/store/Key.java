@@ -16,6 +16,9 @@ public final class Key implements Comparable<Key> {
 
     private final byte[] bytes;
 
+    /** Computed on demand, like that of a string. A committed key enters several hash tables. */
+    private int hash;
+
     private Key(byte[] bytes) {
         this.bytes = bytes;
     }
@@ -36,6 +39,14 @@ public final class Key implements Comparable<Key> {
                 });
         encoder.tuple(tuple);
         return encoder;
+    }
+
+    /** Returns this key with further elements. */
+    public Key with(Tuple elements) {
+        var encoder = new TupleEncoder();
+        encoder.raw(bytes);
+        encoder.tuple(elements);
+        return new Key(encoder.bytes());
     }
 
     /** Returns this key with further, already encoded elements. */
@@ -94,7 +105,10 @@ public final class Key implements Comparable<Key> {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bytes);
+        if (hash == 0) {
+            hash = Arrays.hashCode(bytes);
+        }
+        return hash;
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,12 @@ public final class Tuple implements Comparable<Tuple> {
     /** Normalizes the elements in place, and returns a tuple that owns the array. */
     private static Tuple normal(@Nullable Object[] own) {
         for (int i = 0; i < own.length; i++) {
-            own[i] = normal(own[i]);
+            Object element = own[i];
+            if (!(element instanceof String
+                    || element instanceof Long
+                    || element instanceof Tuple)) {
+                own[i] = normal(element);
+            }
         }
         return new Tuple(own);
     }
@@ -189,7 +195,15 @@ public final class Tuple implements Comparable<Tuple> {
 
     @Override
     public int hashCode() {
-        return Arrays.deepHashCode(elements);
+        int hash = 1;
+        for (Object element : elements) {
+            hash =
+                    31 * hash
+                            + (element instanceof byte[] bytes
+                                    ? Arrays.hashCode(bytes)
+                                    : Objects.hashCode(element));
+        }
+        return hash;
     }
 
     @Override

@@ -54,7 +54,7 @@ public final class TupleEncoder {
     private static final VarHandle WORDS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private byte[] out = new byte[64];
+    private byte[] out = new byte[128];
     private int length;
     private List<Integer> stampOffsets = List.of();
 
@@ -188,7 +188,8 @@ public final class TupleEncoder {
 
     private void escaped(byte tag, byte[] bytes, int from, int to) {
         put(tag);
-        room(to - from + 1);
+        // The slack takes escapes and the next elements, which would else double the array.
+        room(to - from + 1 + (to - from) / 8);
         int begin = from;
         for (int i = zero(bytes, from, to); i < to; i = zero(bytes, begin, to)) {
             raw(bytes, begin, i + 1);

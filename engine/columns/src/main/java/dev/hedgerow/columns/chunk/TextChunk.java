@@ -50,6 +50,18 @@ public final class TextChunk extends Chunk {
         return Arrays.equals(utf8, from(row), ends[row], text, from, to);
     }
 
+    /** Compares a row that is not null with a text, by their code points. */
+    public int compare(int row, byte[] text) {
+        return Arrays.compareUnsigned(utf8, from(row), ends[row], text, 0, text.length);
+    }
+
+    @Override
+    public boolean hasValueOf(Chunk other, int row) {
+        return other instanceof TextChunk texts && has(row) && other.has(row)
+                ? matches(row, texts.utf8, texts.from(row), texts.to(row))
+                : super.hasValueOf(other, row);
+    }
+
     @Override
     long arrayBytes() {
         return 16 + utf8.length + 4L * ends.length;

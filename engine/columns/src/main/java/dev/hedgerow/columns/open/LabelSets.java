@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ final class LabelSets {
     private static final String END = "\0";
 
     private final Dictionary dictionary;
-    private final Map<Integer, Set<String>> decoded = new ConcurrentHashMap<>();
+    private final Map<Integer, Labels> decoded = new ConcurrentHashMap<>();
 
     /** Each label is one string, in however many sets it is. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
@@ -74,8 +75,17 @@ final class LabelSets {
     }
 
     /** The labels in their order. */
+    List<String> names(int code) {
+        return decoded(code).names;
+    }
+
+    /** The same as a set. */
     Set<String> labels(int code) {
-        Set<String> known = decoded.get(code);
+        return decoded(code);
+    }
+
+    private Labels decoded(int code) {
+        Labels known = decoded.get(code);
         if (known == null) {
             String all = new String(dictionary.utf8(code), StandardCharsets.UTF_8);
             List<String> parts = List.of(all.split(END, -1));
@@ -83,7 +93,7 @@ final class LabelSets {
                     new Labels(
                             parts.subList(0, parts.size() - 1).stream()
                                     .map(name -> names.computeIfAbsent(name, _ -> name))
-                                    .toList());
+                                    .collect(Collectors.toUnmodifiableList()));
             decoded.put(code, known);
         }
         return known;

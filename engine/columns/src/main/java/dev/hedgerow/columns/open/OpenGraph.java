@@ -34,8 +34,8 @@ public final class OpenGraph implements GraphData {
     public OpenGraph(OpenTables tables, SearchIndexes.OfGraph indexes) {
         this.indexes = indexes;
         this.tables = tables;
-        nodeIndexes = OpenTables.indexed(tables.schema(), true);
-        relationshipIndexes = OpenTables.indexed(tables.schema(), false);
+        nodeIndexes = tables.schema().indexed(true);
+        relationshipIndexes = tables.schema().indexed(false);
     }
 
     /** What the id of a node was derived from; see {@link OpenRow}. */

@@ -170,7 +170,7 @@ record OpenTable(
         boolean isNode = fixed.sources().chunks().size() == 0;
         return new OpenEntity(
                 id(row),
-                List.copyOf(labels(row)),
+                layout.labels().names(code(row) < 0 ? ~code(row) : code(row)),
                 identity(row),
                 properties.of(row),
                 isNode ? -1 : source(row),

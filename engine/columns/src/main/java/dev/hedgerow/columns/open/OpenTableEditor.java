@@ -8,11 +8,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -26,18 +24,23 @@ final class OpenTableEditor {
 
     private final OpenTable old;
     private final boolean hasEnds;
-    private final NavigableMap<Integer, OpenEntity> changed = new TreeMap<>();
+    private final Map<Integer, OpenEntity> changed = new LinkedHashMap<>();
     private final Map<UUID, Integer> added = new HashMap<>();
     private final Map<String, int[]> chunks;
     private final Map<String, Integer> nextRows = new HashMap<>();
 
-    /** The old properties of changed rows, as far as they were decoded for the change. */
-    private final Map<Integer, Map<String, Object>> replaced = new HashMap<>();
+    /** The old states of changed rows, as far as they were decoded for the change. */
+    private final Map<Integer, OpenEntity> replaced = new HashMap<>();
 
     /** The last row that was decoded: an update reads its entity more than once. */
     private @Nullable OpenEntity decoded;
 
     private int decodedRow = -1;
+
+    /** The labels that were encoded last: most rows of a statement have the same. */
+    private List<String> lastLabels = List.of();
+
+    private int lastCode = -1;
     private int[] counts;
     private int nextChunk;
 
@@ -49,8 +52,8 @@ final class OpenTableEditor {
         nextChunk = old.chunks();
     }
 
-    /** The changed entities by row. */
-    NavigableMap<Integer, OpenEntity> changed() {
+    /** The changed entities by row, in the order of their first changes. */
+    Map<Integer, OpenEntity> changed() {
         return changed;
     }
 
@@ -85,8 +88,16 @@ final class OpenTableEditor {
 
     /** The number of entities with exactly these labels. */
     int count(List<String> labels) {
-        int code = old.layout().labels().code(labels);
+        int code = code(labels);
         return code < counts.length ? counts[code] : 0;
+    }
+
+    private int code(List<String> labels) {
+        if (lastCode < 0 || !labels.equals(lastLabels)) {
+            lastCode = old.layout().labels().code(labels);
+            lastLabels = labels;
+        }
+        return lastCode;
     }
 
     Set<String> clusters() {
@@ -121,12 +132,12 @@ final class OpenTableEditor {
     void set(int row, OpenEntity entity) {
         OpenEntity before = changed.put(row, entity);
         if (decoded != null && decodedRow == row) {
-            replaced.put(row, decoded.properties());
+            replaced.put(row, decoded);
         }
         if (before != null ? !before.isDeleted() : old.exists(row)) {
-            counts[before != null ? old.layout().labels().code(before.labels()) : old.code(row)]--;
+            counts[before != null ? code(before.labels()) : old.code(row)]--;
         }
-        int code = old.layout().labels().code(entity.labels());
+        int code = code(entity.labels());
         if (code >= counts.length) {
             counts = Arrays.copyOf(counts, Math.max(code + 1, counts.length + counts.length / 2));
         }
@@ -148,11 +159,17 @@ final class OpenTableEditor {
             if ((row & Chunk.MASK) == 0) {
                 check.run();
             }
-            properties.set(row, oldProperties(row), entity.properties());
-            String identity =
-                    entity.identity().isEmpty() ? null : OpenTable.joined(entity.identity());
-            if (!Objects.equals(identity, old.identities().get(row))) {
-                identities.put(row, identity);
+            OpenEntity before =
+                    !old.isAssigned(row)
+                            ? null
+                            : Objects.requireNonNullElseGet(
+                                    replaced.get(row), () -> old.entity(row));
+            properties.set(
+                    row, before == null ? Map.of() : before.properties(), entity.properties());
+            if (!entity.identity().equals(before == null ? List.of() : before.identity())) {
+                identities.put(
+                        row,
+                        entity.identity().isEmpty() ? null : OpenTable.joined(entity.identity()));
             }
             if (entity.isDeleted() && old.exists(row)) {
                 index.remove((int) OpenTable.hash(entity.knownId()), row);
@@ -168,18 +185,13 @@ final class OpenTableEditor {
                 index.build());
     }
 
-    private Map<String, Object> oldProperties(int row) {
-        Map<String, Object> known = old.isAssigned(row) ? replaced.get(row) : Map.of();
-        return known == null ? old.properties().of(row) : known;
-    }
-
     private OpenTable.Fixed fixed() {
         var codes = new TreeMap<Integer, int[]>();
         var ids = new TreeMap<Integer, int[]>();
         var sources = new TreeMap<Integer, int[]>();
         var targets = new TreeMap<Integer, int[]>();
         changed.forEach((row, entity) -> {
-            int code = old.layout().labels().code(entity.labels()) ^ (entity.isDeleted() ? -1 : 0);
+            int code = code(entity.labels()) ^ (entity.isDeleted() ? -1 : 0);
             boolean isNew = !old.isAssigned(row);
             if (isNew || code != old.code(row)) {
                 codes.put(row, new int[] {code});
@@ -210,12 +222,18 @@ final class OpenTableEditor {
     }
 
     static int[] distinct(int[] codes) {
-        var all = new TreeSet<Integer>();
+        var sorted = new int[codes.length];
+        int size = 0;
         for (int i = 0; i < codes.length; i++) {
-            if (i == 0 || codes[i] != codes[i - 1]) {
-                all.add(codes[i]);
+            int at =
+                    i > 0 && codes[i] == codes[i - 1]
+                            ? 0
+                            : Arrays.binarySearch(sorted, 0, size, codes[i]);
+            if (at < 0) {
+                System.arraycopy(sorted, ~at, sorted, ~at + 1, size++ - ~at);
+                sorted[~at] = codes[i];
             }
         }
-        return all.stream().mapToInt(Integer::intValue).toArray();
+        return Arrays.copyOf(sorted, size);
     }
 }

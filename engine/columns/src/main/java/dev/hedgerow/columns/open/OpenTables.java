@@ -19,12 +19,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** All tables of one version of an open graph. */
 public final class OpenTables implements Tables {
@@ -64,18 +61,10 @@ public final class OpenTables implements Tables {
     public OpenTables migrated(Schema other, ChunkTarget target) {
         return new OpenTables(
                 other,
-                nodes.migrated(indexed(other, true), embedded(other, true), target),
-                relationships.migrated(indexed(other, false), embedded(other, false), target),
+                nodes.migrated(other.indexed(true), embedded(other, true), target),
+                relationships.migrated(other.indexed(false), embedded(other, false), target),
                 retired,
                 links);
-    }
-
-    /** The properties that have an index for some label or type. One index serves all of these. */
-    static Set<String> indexed(Schema schema, boolean ofNodes) {
-        return schema.labelRules().stream()
-                .filter(rule -> rule.isOfNodes() == ofNodes && rule.kind().hasIndex())
-                .flatMap(rule -> rule.properties().stream())
-                .collect(Collectors.toSet());
     }
 
     /** Files have the columns in this order, which does not depend on that of the rules. */
@@ -185,14 +174,15 @@ public final class OpenTables implements Tables {
         return new OpenTables(schema, nodes, relationships, retired, links);
     }
 
-    private Stream<Column> columns() {
-        return Stream.of(nodes, relationships)
-                .flatMap(table -> table.properties().columns().values().stream());
-    }
-
     @Override
     public void measure(Footprint.Visitor visitor) {
-        visitor.visit(this, _ -> VERSION_BYTES + COLUMN_BYTES * columns().count());
+        visitor.visit(
+                this,
+                _ ->
+                        VERSION_BYTES
+                                + (long) COLUMN_BYTES
+                                        * (nodes.properties().columns().size()
+                                                + relationships.properties().columns().size()));
         List.of(nodes, relationships, retired).forEach(table -> table.measure(visitor));
         for (Links each : links.values()) {
             each.outgoing().measure(visitor);
@@ -207,6 +197,12 @@ public final class OpenTables implements Tables {
 
     @Override
     public int builtIndexes() {
-        return (int) columns().filter(column -> column.index().built() != null).count();
+        int built = 0;
+        for (OpenTable table : List.of(nodes, relationships)) {
+            for (Column column : table.properties().columns().values()) {
+                built += column.index().built() == null ? 0 : 1;
+            }
+        }
+        return built;
     }
 }

@@ -9,14 +9,14 @@ import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,31 +69,25 @@ final class OpenWriter implements GraphWriter {
     }
 
     /**
-     * @param before its values are valid already
+     * @param old the value that the property has, which is valid already
      */
-    private static OpenValues.ByName stored(
-            Map<String, Object> properties, Map<String, Object> before) {
-        return OpenValues.ByName.of(properties)
-                .map((name, value) -> {
-                    try {
-                        Object old = before.get(name);
-                        return old != null && value.equals(old)
-                                ? old
-                                : OpenValueMapper.visible(OpenValueMapper.typed(value));
-                    } catch (IllegalArgumentException e) {
-                        throw CypherError.INVALID_PROPERTY_TYPE.of(
-                                "The property '%s' cannot be %s.".formatted(name, e.getMessage()));
-                    }
-                });
+    private static Object stored(String name, Object value, @Nullable Object old) {
+        try {
+            return old != null && value.equals(old)
+                    ? old
+                    : OpenValueMapper.visible(OpenValueMapper.typed(value));
+        } catch (IllegalArgumentException e) {
+            throw CypherError.INVALID_PROPERTY_TYPE.of(
+                    "The property '%s' cannot be %s.".formatted(name, e.getMessage()));
+        }
     }
 
-    private static OpenEntity checked(OpenEntity entity) {
-        OpenRow.problemOfNames(entity.labels(), entity.properties().names())
+    private static void checkNames(Collection<String> labels, Collection<String> properties) {
+        OpenRow.problemOfNames(labels, properties)
                 .ifPresent(problem -> {
                     throw CypherError.INVALID_ARGUMENT_VALUE.of(
                             "This cannot be stored: %s.".formatted(problem));
                 });
-        return entity;
     }
 
     private int add(
@@ -102,16 +96,11 @@ final class OpenWriter implements GraphWriter {
             long source,
             long target,
             Map<String, Object> properties) {
+        OpenValues.ByName stored =
+                OpenValues.ByName.of(properties).map((name, value) -> stored(name, value, null));
+        checkNames(labels, stored.names());
         var entity =
-                checked(
-                        new OpenEntity(
-                                null,
-                                labels,
-                                List.of(),
-                                stored(properties, Map.of()),
-                                (int) source,
-                                (int) target,
-                                false));
+                new OpenEntity(null, labels, List.of(), stored, (int) source, (int) target, false);
         int row = graph.pending().add(isNode, entity);
         written.put(isNode, row, null, entity);
         return row;
@@ -273,8 +262,8 @@ final class OpenWriter implements GraphWriter {
     private void change(boolean isNode, long number, UnaryOperator<OpenEntity> change) {
         var _ = graph.read(isNode, number);
         OpenEntity before = table(isNode).entity((int) number);
-        OpenEntity after = checked(change.apply(before));
-        if (changesIdentity(before, after)) {
+        OpenEntity after = change.apply(before);
+        if (!before.identity().isEmpty() && before.row().losesIdentityTo(after.row())) {
             retire(before.knownId());
         }
         put(isNode, number, before, after);
@@ -287,28 +276,17 @@ final class OpenWriter implements GraphWriter {
         }
     }
 
-    private static boolean changesIdentity(OpenEntity before, OpenEntity after) {
-        // most changes leave these values alone, and need no canonical text
-        boolean canDiffer = !before.labels().equals(after.labels());
-        for (String part : before.identity()) {
-            String name = part.substring(1);
-            canDiffer |=
-                    !Objects.equals(before.properties().get(name), after.properties().get(name));
-        }
-        return canDiffer && before.row().losesIdentityTo(after.row());
-    }
-
     @Override
-    public void setNodeProperties(long node, Map<String, Object> properties) {
-        change(true, node, old -> old.with(old.labels(), stored(properties, old.properties())));
-    }
-
-    @Override
-    public void setRelationshipProperties(long relationship, Map<String, Object> properties) {
+    public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
         change(
-                false,
-                relationship,
-                old -> old.with(old.labels(), stored(properties, old.properties())));
+                isNode,
+                number,
+                old -> {
+                    assigned.replaceAll((name, value) ->
+                            value == null ? null : stored(name, value, old.properties().get(name)));
+                    checkNames(List.of(), assigned.keySet());
+                    return old.with(old.labels(), old.properties().with(assigned));
+                });
     }
 
     @Override
@@ -316,12 +294,16 @@ final class OpenWriter implements GraphWriter {
         change(
                 true,
                 node,
-                old ->
-                        old.with(
-                                Stream.concat(old.labels().stream(), labels.stream())
-                                        .distinct()
-                                        .toList(),
-                                old.properties()));
+                old -> {
+                    var all = new ArrayList<>(old.labels());
+                    for (String label : labels) {
+                        if (!old.labels().contains(label)) {
+                            all.add(label);
+                        }
+                    }
+                    checkNames(all, List.of());
+                    return old.with(List.copyOf(all), old.properties());
+                });
     }
 
     @Override

@@ -52,9 +52,17 @@ final class PendingEntities {
     }
 
     void set(boolean isNode, int row, OpenEntity entity) {
+        OpenEntity before = editor.table(isNode).changed().get(row);
         editor.table(isNode).set(row, entity);
         if (isNode) {
-            indexes.forEach((property, index) -> enter(index, property, row, entity));
+            indexes.forEach((property, index) -> {
+                if (before == null
+                        || !Objects.equals(
+                                before.properties().get(property),
+                                entity.properties().get(property))) {
+                    enter(index, property, row, entity);
+                }
+            });
         } else if (entity.isDeleted()) {
             disconnected.add(entity.source());
             disconnected.add(entity.target());

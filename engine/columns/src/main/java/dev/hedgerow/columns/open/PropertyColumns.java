@@ -5,6 +5,7 @@ import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,21 +52,27 @@ record PropertyColumns(
 
     /** All properties of a row, sorted by name. */
     OpenValues.ByName of(int row) {
-        var properties = new LinkedHashMap<String, Object>();
-        columns.forEach((name, column) -> {
-            Object value = column.get(row);
+        var names = new String[columns.size()];
+        var values = new Object[names.length];
+        int size = 0;
+        for (Map.Entry<String, Column> each : columns.entrySet()) {
+            Object value = each.getValue().stored(row);
             if (value != null) {
-                properties.put(name, value);
+                names[size] = each.getKey();
+                values[size++] = value;
+            }
+        }
+        OpenValues.ByName properties = OpenValues.ByName.ofSorted(names, values, size);
+        if (!(rest.get(row) instanceof Map<?, ?> others)) {
+            return properties;
+        }
+        var added = new HashMap<String, Object>();
+        others.forEach((name, value) -> {
+            if (!columns.containsKey((String) name)) {
+                added.put((String) name, value);
             }
         });
-        if (rest.get(row) instanceof Map<?, ?> others) {
-            others.forEach((name, value) -> {
-                if (!columns.containsKey((String) name)) {
-                    properties.put((String) name, value);
-                }
-            });
-        }
-        return new OpenValues.ByName(properties);
+        return properties.with(added);
     }
 
     /** The same properties, with a column for each of these names. */
@@ -131,18 +138,23 @@ record PropertyColumns(
 
         void set(int row, Map<String, Object> before, Map<String, Object> properties) {
             var others = new TreeMap<String, Object>();
+            boolean hasRest = old.rest.has(row);
             properties.forEach((name, value) -> {
+                boolean isSame = value.equals(before.get(name));
+                if (isSame && !hasRest) {
+                    return;
+                }
                 if (!changes.containsKey(name) && !assignColumn(name)) {
                     others.put(name, value);
-                } else if (!value.equals(before.get(name))) {
+                } else if (!isSame) {
                     changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, value);
                 }
             });
-            for (String name : before.keySet()) {
+            before.forEach((name, _) -> {
                 if (!properties.containsKey(name) && columns.containsKey(name)) {
                     changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, null);
                 }
-            }
+            });
             old.computed.forEach((embedded, vectors) -> {
                 if (!Objects.equals(
                                 before.get(embedded.source()), properties.get(embedded.source()))

@@ -20,11 +20,13 @@ import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.schema.Property;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class Column {
     private static final Chunk NO_ROWS =
             new ChunkBuilder(ChunkBuilder.Form.OBJECT, new Dictionary(), false).build();
+
+    private static final int COMPARED_MAX = 1_024;
 
     private final ColumnType type;
     private final boolean isSparse;
@@ -191,8 +195,38 @@ public final class Column {
         int place = row & Chunk.MASK;
         return chunk instanceof TextChunk texts
                 ? texts.matches(place, utf8, from, to)
-                : new String(utf8, from, to - from, java.nio.charset.StandardCharsets.UTF_8)
+                : new String(utf8, from, to - from, StandardCharsets.UTF_8)
                         .equals(chunk.get(place));
+    }
+
+    /**
+     * Compares the values of rows with one value, like {@link ValueRange#order}. Packed texts are
+     * not decoded, because UTF-8 has that order.
+     */
+    IntUnaryOperator comparedWith(@Nullable Object value) {
+        if (!(value instanceof String text) || !(isSparse || type.isText()) || !isPlain(text)) {
+            return row -> ValueRange.order(get(row), value);
+        }
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        return row ->
+                chunk(row) instanceof TextChunk texts && texts.has(row & Chunk.MASK)
+                        ? texts.compare(row & Chunk.MASK, utf8)
+                        : ValueRange.order(get(row), value);
+    }
+
+    /**
+     * Whether a text is worth encoding, and cannot have an unpaired surrogate, which UTF-8 lacks.
+     */
+    private static boolean isPlain(String text) {
+        if (text.length() > COMPARED_MAX) {
+            return false;
+        }
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The integer of a row that is not null. */

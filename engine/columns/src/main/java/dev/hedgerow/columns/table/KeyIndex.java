@@ -149,10 +149,15 @@ public final class KeyIndex {
         }
 
         public void remove(int hash, int row) {
-            long removed = entry(hash, row);
-            buckets.set(
-                    hash & mask,
-                    Arrays.stream(candidates(hash)).filter(each -> each != removed).toArray());
+            long[] bucket = candidates(hash);
+            var kept = new long[bucket.length];
+            int count = 0;
+            for (long entry : bucket) {
+                if (entry != entry(hash, row)) {
+                    kept[count++] = entry;
+                }
+            }
+            buckets.set(hash & mask, Arrays.copyOf(kept, count));
             size--;
         }
 

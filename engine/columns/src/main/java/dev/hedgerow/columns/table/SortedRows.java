@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +73,15 @@ public final class SortedRows {
 
     /** The positions of the rows whose values are in a range. */
     public Span span(ValueRange range) {
-        int from = position(row -> range.startsAfter(column.get(row)));
-        IntPredicate inside = row -> !range.endsBefore(column.get(row));
+        IntUnaryOperator toLower = column.comparedWith(range.lower());
+        IntUnaryOperator toUpper =
+                range.point() == null ? column.comparedWith(range.upper()) : toLower;
+        int from =
+                range.lower() == null
+                        ? 0
+                        : position(
+                                row -> toLower.applyAsInt(row) < (range.includesLower() ? 0 : 1));
+        IntPredicate inside = row -> toUpper.applyAsInt(row) < (range.includesUpper() ? 1 : 0);
         // most seeks find one row or none, and save the second search
         for (int to = from; to < from + 2; to++) {
             if (to == begins[leaves.length] || !inside.test(row(to))) {
@@ -176,9 +184,9 @@ public final class SortedRows {
     }
 
     private static IntPredicate isBefore(Column column, int row) {
-        Object value = column.get(row);
+        IntUnaryOperator toValue = column.comparedWith(column.get(row));
         return each -> {
-            int order = ValueRange.order(column.get(each), value);
+            int order = toValue.applyAsInt(each);
             return order < 0 || (order == 0 && each < row);
         };
     }

@@ -224,22 +224,17 @@ final class EntityWriter implements GraphWriter {
     }
 
     @Override
-    public void setNodeProperties(long node, Map<String, Object> properties) {
-        PendingEntity old = graph.readable(graph.node(node));
+    public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
+        PendingEntity old =
+                graph.readable(isNode ? graph.node(number) : graph.relationship(number));
         graph.addChanged(old.key());
-        graph.pending().putNode(node, old.with(PropertyChanges.replaced(old, properties)));
-    }
-
-    @Override
-    public void setRelationshipProperties(long relationship, Map<String, Object> properties) {
-        PendingEntity old = graph.readable(graph.relationship(relationship));
-        graph.addChanged(old.key());
-        graph.pending()
-                .putRelationship(
-                        relationship,
-                        old.with(PropertyChanges.replaced(old, properties)),
-                        graph.source(relationship),
-                        graph.target(relationship));
+        PendingEntity next = old.with(PropertyChanges.assigned(old, assigned));
+        if (isNode) {
+            graph.pending().putNode(number, next);
+        } else {
+            graph.pending()
+                    .putRelationship(number, next, graph.source(number), graph.target(number));
+        }
     }
 
     @Override

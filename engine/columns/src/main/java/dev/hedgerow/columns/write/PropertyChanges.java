@@ -15,6 +15,8 @@ import java.time.temporal.Temporal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the properties that a statement sets into values of the graph. */
 final class PropertyChanges {
@@ -35,18 +37,15 @@ final class PropertyChanges {
         return values;
     }
 
-    /**
-     * The values of an entity after all its properties were replaced. Unchanged properties keep
-     * their exact values.
-     */
-    static Map<Integer, Object> replaced(PendingEntity old, Map<String, Object> properties) {
-        requireKnown(old.type(), properties);
+    /** The values of an entity after assignments. Unchanged properties keep their exact values. */
+    static Map<Integer, Object> assigned(
+            PendingEntity old, Map<String, @Nullable Object> assigned) {
+        requireKnown(old.type(), assigned);
         var values = new LinkedHashMap<Integer, Object>();
         for (Property property : old.type().properties()) {
-            Object before = old.properties().get(property.name());
-            Object after = properties.get(property.name());
-            boolean same = after == null ? before == null : after.equals(before);
-            if (same) {
+            Object after = assigned.get(property.name());
+            if (!assigned.containsKey(property.name())
+                    || Objects.equals(after, old.properties().get(property.name()))) {
                 Object kept = old.values().get(property.number());
                 if (kept != null) {
                     values.put(property.number(), kept);
@@ -65,7 +64,8 @@ final class PropertyChanges {
         return values;
     }
 
-    private static void requireKnown(EntityType type, Map<String, Object> properties) {
+    private static void requireKnown(
+            EntityType type, Map<String, ? extends @Nullable Object> properties) {
         for (String name : properties.keySet()) {
             if (type.property(name).isEmpty()) {
                 List<String> names = type.properties().stream().map(Property::name).toList();

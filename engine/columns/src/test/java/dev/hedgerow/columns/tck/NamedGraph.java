@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Translates the names of a stored graph to the labels, types and properties of a scenario. */
 record NamedGraph(GraphData stored, ScenarioSchema schema, GraphVocabulary vocabulary)
@@ -108,13 +109,9 @@ record NamedGraph(GraphData stored, ScenarioSchema schema, GraphVocabulary vocab
         }
 
         @Override
-        public void setNodeProperties(long node, Map<String, Object> properties) {
-            writer.setNodeProperties(node, schema.stored(properties));
-        }
-
-        @Override
-        public void setRelationshipProperties(long relationship, Map<String, Object> properties) {
-            writer.setRelationshipProperties(relationship, schema.stored(properties));
+        public void setProperties(
+                boolean isNode, long number, Map<String, @Nullable Object> assigned) {
+            writer.setProperties(isNode, number, schema.stored(assigned));
         }
 
         @Override

@@ -202,8 +202,8 @@ final class ScenarioSchema {
         return properties.getOrDefault(name, name);
     }
 
-    Map<String, Object> stored(Map<String, Object> values) {
-        var stored = new LinkedHashMap<String, Object>();
+    <V extends @Nullable Object> Map<String, V> stored(Map<String, V> values) {
+        var stored = new LinkedHashMap<String, V>();
         values.forEach((name, value) -> {
             if (!properties.containsKey(name)) {
                 throw new UnsupportedScenarioException(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the changes of a query, for its summary and against its limits. Every change stays in
@@ -29,6 +30,8 @@ public final class CountedWriter implements GraphWriter {
 
     /** Of a changed row: one in the private version, and one in the commit. */
     private static final int COPIES = 2;
+
+    private static final long MAP = ValueSizes.of(Map.of());
 
     private static final int STEPS = 16;
 
@@ -86,19 +89,9 @@ public final class CountedWriter implements GraphWriter {
                 labelsRemoved);
     }
 
-    /** Counts assignments and removals, which a new map of all properties does not show. */
-    public void countProperties(int count, Collection<Object> assigned) {
+    private void countProperties(int count, Collection<Object> assigned) {
         propertiesSet += count;
         compactBytes += bytes(assigned);
-    }
-
-    /** Counts the old values that an assignment replaces, which stay until the next compaction. */
-    public void countReplaced(Collection<Object> values) {
-        long bytes = bytes(values);
-        if (bytes > ENTITY) {
-            replacedBytes += bytes;
-            reserve(bytes);
-        }
     }
 
     /** Whether this run has deleted the node. */
@@ -110,14 +103,14 @@ public final class CountedWriter implements GraphWriter {
         nodesCreated++;
         labelsAdded += labels.size();
         countProperties(properties.size(), properties.values());
-        count(nodes, node, properties, COPIES);
+        count(nodes, node, COPIES * bytes(properties));
         return node;
     }
 
     private long createdRelationship(long relationship, Map<String, Object> properties) {
         relationshipsCreated++;
         countProperties(properties.size(), properties.values());
-        count(relationships, relationship, properties, COPIES);
+        count(relationships, relationship, COPIES * bytes(properties));
         return relationship;
     }
 
@@ -140,11 +133,8 @@ public final class CountedWriter implements GraphWriter {
     private Map<String, Object> packed(Map<String, Object> properties) {
         var packed = new LinkedHashMap<String, Object>();
         for (Map.Entry<String, Object> each : properties.entrySet()) {
-            if (each.getValue() instanceof List<?> list
-                    && !(list instanceof FloatList)
-                    && !list.isEmpty()
-                    && list.getFirst() instanceof Number
-                    && writer.asStored(list) instanceof FloatList stored) {
+            if (!(each.getValue() instanceof FloatList)
+                    && packed(each.getValue()) instanceof FloatList stored) {
                 if (packed.isEmpty()) {
                     packed.putAll(properties);
                 }
@@ -154,9 +144,23 @@ public final class CountedWriter implements GraphWriter {
         return packed.isEmpty() ? properties : packed;
     }
 
+    private Object packed(Object value) {
+        return value instanceof List<?> list
+                        && !(list instanceof FloatList)
+                        && !list.isEmpty()
+                        && list.getFirst() instanceof Number
+                        && writer.asStored(list) instanceof FloatList stored
+                ? stored
+                : value;
+    }
+
     private void change() {
         changes++;
         budget.step(STEPS);
+    }
+
+    private static long bytes(Map<String, Object> properties) {
+        return MAP + (long) ValueSizes.ENTRY * properties.size() + bytes(properties.values());
     }
 
     private static long bytes(Collection<Object> values) {
@@ -172,20 +176,14 @@ public final class CountedWriter implements GraphWriter {
         if (entities.containsKey(number)) {
             change();
         } else {
-            count(entities, number, properties, 1);
+            count(entities, number, bytes(properties));
         }
     }
 
     /** Counts the present state of an entity instead of the one before. */
-    private void count(
-            Map<Long, Long> entities, long number, Map<String, Object> properties, int copies) {
+    private void count(Map<Long, Long> entities, long number, long propertyBytes) {
         change();
-        long bytes =
-                ENTITY
-                        + copies
-                                * (ValueSizes.of(Map.of())
-                                        + (long) ValueSizes.ENTRY * properties.size()
-                                        + bytes(properties.values()));
+        long bytes = ENTITY + propertyBytes;
         Long before = entities.put(number, bytes);
         compactBytes += before == null ? writer.compactEntityBytes() : 0;
         reserve(before == null ? bytes : bytes - before);
@@ -264,17 +262,48 @@ public final class CountedWriter implements GraphWriter {
     }
 
     @Override
-    public void setNodeProperties(long node, Map<String, Object> given) {
-        Map<String, Object> properties = packed(given);
-        writer.setNodeProperties(node, properties);
-        count(nodes, node, properties, COPIES);
+    public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
+        setProperties(
+                isNode,
+                number,
+                isNode ? graph.nodeProperties(number) : graph.relationshipProperties(number),
+                assigned);
     }
 
-    @Override
-    public void setRelationshipProperties(long relationship, Map<String, Object> given) {
-        Map<String, Object> properties = packed(given);
-        writer.setRelationshipProperties(relationship, properties);
-        count(relationships, relationship, properties, COPIES);
+    /**
+     * @param before the present properties, which the caller has read
+     */
+    public void setProperties(
+            boolean isNode,
+            long number,
+            Map<String, Object> before,
+            Map<String, @Nullable Object> assigned) {
+        long after = bytes(before);
+        long replaced = 0;
+        for (Map.Entry<String, @Nullable Object> each : assigned.entrySet()) {
+            Object old = before.get(each.getKey());
+            if (old != null) {
+                long bytes = ValueSizes.of(old);
+                replaced += bytes;
+                after -= ValueSizes.ENTRY + bytes;
+            }
+            Object value = each.getValue();
+            if (value != null) {
+                Object stored = packed(value);
+                each.setValue(stored);
+                long bytes = ValueSizes.of(stored);
+                compactBytes += bytes;
+                after += ValueSizes.ENTRY + bytes;
+            }
+        }
+        // The old values stay until the next compaction.
+        if (replaced > ENTITY) {
+            replacedBytes += replaced;
+            reserve(replaced);
+        }
+        propertiesSet += assigned.size();
+        writer.setProperties(isNode, number, assigned);
+        count(isNode ? nodes : relationships, number, COPIES * after);
     }
 
     @Override

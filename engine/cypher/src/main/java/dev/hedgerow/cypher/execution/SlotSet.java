@@ -21,9 +21,19 @@ public final class SlotSet {
 
     public SlotSet(Collection<Slot> slots) {
         this.slots = List.copyOf(slots);
-        this.entities = slots.stream().filter(Slot::isEntity).mapToInt(Slot::index).toArray();
-        this.values =
-                slots.stream().filter(each -> !each.isEntity()).mapToInt(Slot::index).toArray();
+        this.entities = indexes(this.slots, true);
+        this.values = indexes(this.slots, false);
+    }
+
+    private static int[] indexes(List<Slot> slots, boolean ofEntities) {
+        var indexes = new int[slots.size()];
+        int count = 0;
+        for (Slot slot : slots) {
+            if (slot.isEntity() == ofEntities) {
+                indexes[count++] = slot.index();
+            }
+        }
+        return Arrays.copyOf(indexes, count);
     }
 
     /** The set with some more slots. */

@@ -1,7 +1,6 @@
 package dev.hedgerow.cypher.update;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Properties that a statement writes. */
@@ -34,7 +32,11 @@ public final class PropertyMaps {
     public static Map<String, Object> stored(
             Execution execution, Map<String, ? extends @Nullable Object> map) {
         var properties = new LinkedHashMap<String, Object>();
-        map.forEach((name, each) -> put(execution, properties, name, each));
+        map.forEach((name, each) -> {
+            if (each != null) {
+                properties.put(name, storable(execution, name, each));
+            }
+        });
         return properties;
     }
 
@@ -48,46 +50,37 @@ public final class PropertyMaps {
             Object entity,
             Map<String, ? extends @Nullable Object> assigned,
             boolean replace) {
-        Map<String, Object> properties = copy(execution.graph(), entity);
-        execution
-                .writer()
-                .countReplaced(
-                        replace
-                                ? properties.values()
-                                : assigned.keySet().stream()
-                                        .map(properties::get)
-                                        .filter(Objects::nonNull)
-                                        .toList());
-        int count = properties.size();
+        long number =
+                switch (entity) {
+                    case NodeValue node when !node.isVirtual() -> node.number();
+                    case RelationshipValue relationship when !relationship.isVirtual() ->
+                            relationship.number();
+                    default ->
+                            throw CypherError.INVALID_ARGUMENT_TYPE.of(
+                                    "%s has no properties that can be changed."
+                                            .formatted(ValueFormat.described(entity)));
+                };
+        boolean isNode = entity instanceof NodeValue;
+        Map<String, Object> before =
+                isNode
+                        ? execution.graph().nodeProperties(number)
+                        : execution.graph().relationshipProperties(number);
+        var patch = new LinkedHashMap<String, @Nullable Object>();
         if (replace) {
-            properties.keySet().retainAll(assigned.keySet());
+            before.keySet().forEach(name -> patch.put(name, null));
         }
-        count -= properties.size();
-        for (Map.Entry<String, ? extends @Nullable Object> each : assigned.entrySet()) {
-            count += each.getValue() != null || properties.containsKey(each.getKey()) ? 1 : 0;
-            put(execution, properties, each.getKey(), each.getValue());
-        }
-        execution
-                .writer()
-                .countProperties(
-                        count,
-                        assigned.keySet().stream()
-                                .map(properties::get)
-                                .filter(Objects::nonNull)
-                                .toList());
-        write(execution, entity, properties);
+        assigned.forEach((name, value) -> {
+            if (value != null) {
+                patch.put(name, storable(execution, name, value));
+            } else if (before.containsKey(name)) {
+                patch.put(name, null);
+            }
+        });
+        execution.writer().setProperties(isNode, number, before, patch);
     }
 
-    /** Sets a property; null removes it. */
-    private static void put(
-            Execution execution,
-            Map<String, Object> properties,
-            String name,
-            @Nullable Object value) {
-        if (value == null) {
-            properties.remove(name);
-            return;
-        }
+    /** The value for a property; a list is copied. */
+    private static Object storable(Execution execution, String name, Object value) {
         boolean storable =
                 switch (value) {
                     case NodeValue _, RelationshipValue _, PathValue _ -> false;
@@ -105,38 +98,8 @@ public final class PropertyMaps {
                     "The property '%s' cannot be %s."
                             .formatted(name, ValueFormat.described(value)));
         }
-        properties.put(
-                name,
-                value instanceof List<?> list && !(list instanceof FloatList)
-                        ? new ArrayList<>(list)
-                        : value);
-    }
-
-    /** The present properties of an entity, to be changed. */
-    private static Map<String, Object> copy(GraphData graph, Object entity) {
-        return new LinkedHashMap<>(
-                switch (entity) {
-                    case NodeValue node when !node.isVirtual() ->
-                            graph.nodeProperties(node.number());
-                    case RelationshipValue relationship when !relationship.isVirtual() ->
-                            graph.relationshipProperties(relationship.number());
-                    default -> throw unsuitable(entity);
-                });
-    }
-
-    /** Writes all properties of an entity. */
-    private static void write(Execution execution, Object entity, Map<String, Object> properties) {
-        switch (entity) {
-            case NodeValue node -> execution.writer().setNodeProperties(node.number(), properties);
-            case RelationshipValue relationship ->
-                    execution.writer().setRelationshipProperties(relationship.number(), properties);
-            default -> throw unsuitable(entity);
-        }
-    }
-
-    private static RuntimeException unsuitable(Object entity) {
-        return CypherError.INVALID_ARGUMENT_TYPE.of(
-                "%s has no properties that can be changed."
-                        .formatted(ValueFormat.described(entity)));
+        return value instanceof List<?> list && !(list instanceof FloatList)
+                ? new ArrayList<>(list)
+                : value;
     }
 }

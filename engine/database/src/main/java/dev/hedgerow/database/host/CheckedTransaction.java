@@ -173,8 +173,7 @@ public final class CheckedTransaction implements AutoCloseable {
     }
 
     /** Cuts a query to the length of a default commit message. */
-    private static String shortened(String cypher) {
-        String line = cypher.strip().replaceAll("\\s+", " ");
+    private static String shortened(String line) {
         return line.length() <= MESSAGE_MAX ? line : line.substring(0, MESSAGE_MAX) + "…";
     }
 

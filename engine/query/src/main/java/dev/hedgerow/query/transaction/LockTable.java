@@ -48,6 +48,9 @@ public final class LockTable {
 
     private static final int REMEMBERED_MAX = 200_000;
 
+    /** A large statement lets others at the table after so many locks. */
+    private static final int LOCKS_AT_ONCE = 256;
+
     /** How often a waiter looks whether it was cancelled. */
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -218,8 +221,11 @@ public final class LockTable {
 
         /** Takes the locks that are free, up to the first one that is not. */
         boolean tryLock(List<Request> requests) {
-            for (Request request : requests) {
-                if (!locked(() -> take(entry(request), request.isShared()))) {
+            for (int first = 0; first < requests.size(); first += LOCKS_AT_ONCE) {
+                List<Request> some =
+                        requests.subList(first, Math.min(requests.size(), first + LOCKS_AT_ONCE));
+                if (!locked(
+                        () -> some.stream().allMatch(each -> take(entry(each), each.isShared())))) {
                     return false;
                 }
             }

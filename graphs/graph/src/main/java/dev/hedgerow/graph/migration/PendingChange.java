@@ -87,7 +87,7 @@ public final class PendingChange {
 
     /** What is demanded of the rows of a type; null for nothing. */
     public @Nullable TypeChange of(int type) {
-        return types.get(type);
+        return types.isEmpty() ? null : types.get(type);
     }
 
     List<TypeChange> types() {

@@ -33,7 +33,7 @@ public final class BranchKeys {
     }
 
     public Key node(NodeRef node) {
-        return key(root.with("n", node.type()).with(node.key()));
+        return prefix.with(Tuple.of("n", node.type()).with(node.key()));
     }
 
     public Key row(Ref ref) {
@@ -53,7 +53,7 @@ public final class BranchKeys {
 
     /** The prefix of all entries for the targets of edges. Type and target follow. */
     public Key incomingPrefix() {
-        return key(root.with("i"));
+        return prefix.with(Tuple.of("i"));
     }
 
     /** All nodes or edges of the type. */
@@ -69,7 +69,7 @@ public final class BranchKeys {
     }
 
     public Key edge(EdgeRef edge) {
-        return key(root.with("e", edge.type(), edge.from(), edge.to()).with(edge.key()));
+        return prefix.with(Tuple.of("e", edge.type(), edge.from(), edge.to()).with(edge.key()));
     }
 
     public KeyRange edges(int type) {
@@ -82,7 +82,7 @@ public final class BranchKeys {
 
     /** The entry that finds an edge by its target. */
     public Key incoming(EdgeRef edge) {
-        return key(root.with("i", edge.type(), edge.to(), edge.from()).with(edge.key()));
+        return prefix.with(Tuple.of("i", edge.type(), edge.to(), edge.from()).with(edge.key()));
     }
 
     public KeyRange incoming(int type, Tuple to) {
@@ -91,17 +91,17 @@ public final class BranchKeys {
 
     /** The entry of a unique constraint. The tuple starts with the number of the constraint. */
     public Key unique(int type, Tuple values) {
-        return key(root.with("u", type).with(values));
+        return prefix.with(Tuple.of("u", type).with(values));
     }
 
     /** The prefix of the entries of all unique constraints. Type and values follow. */
     public Key uniquePrefix() {
-        return key(root.with("u"));
+        return prefix.with(Tuple.of("u"));
     }
 
     /** An index entry. It begins with the number of the index and ends with the row's key. */
     public Key index(int type, Tuple place) {
-        return key(root.with("x", type).with(place));
+        return prefix.with(Tuple.of("x", type).with(place));
     }
 
     /** The index entries with these values. They begin with the number of the index. */
@@ -116,22 +116,22 @@ public final class BranchKeys {
 
     /** The backfill progress of an index of the type. */
     public Key filled(int type, int index) {
-        return key(root.with("y", type, index));
+        return prefix.with(Tuple.of("y", type, index));
     }
 
     /** The progress of the backfill for a pending schema. */
     public Key migration() {
-        return key(root.with("p", 0));
+        return prefix.with(Tuple.of("p", 0));
     }
 
     /** The time until which that backfill waits for a long transaction. */
     public Key migrationPause() {
-        return key(root.with("q"));
+        return prefix.with(Tuple.of("q"));
     }
 
     /** The counter of the type: nodes or edges that the branch has in addition to its ancestors. */
     public Key count(int type) {
-        return key(root.with("c", type));
+        return prefix.with(Tuple.of("c", type));
     }
 
     /** The prefix of the corrections of the type's counter; see {@link ErasedRows}. */
@@ -157,7 +157,7 @@ public final class BranchKeys {
     }
 
     public Key commit(CommitTimestamp commit) {
-        return key(root.with("l", commit));
+        return prefix.with(Tuple.of("l", commit));
     }
 
     public KeyRange log() {
@@ -171,7 +171,7 @@ public final class BranchKeys {
 
     /** Changed keys in the bulk load that began at the timestamp. */
     public Key chunk(CommitTimestamp load, int number) {
-        return key(root.with("k", load, number));
+        return prefix.with(Tuple.of("k", load, number));
     }
 
     public KeyRange chunks() {
@@ -194,7 +194,7 @@ public final class BranchKeys {
 
     /** Records that the other branch got commits of this one, by a merge or as its fork. */
     public Key successor(long other) {
-        return key(root.with("s", other));
+        return prefix.with(Tuple.of("s", other));
     }
 
     public KeyRange successors() {
@@ -203,7 +203,7 @@ public final class BranchKeys {
 
     /** Records that the other branch has this one as its successor, or protects a state of it. */
     public Key referrer(long other) {
-        return key(root.with("r", other));
+        return prefix.with(Tuple.of("r", other));
     }
 
     public KeyRange referrers() {
@@ -248,6 +248,6 @@ public final class BranchKeys {
 
     /** See {@code Ownership}. */
     public Key ownership() {
-        return key(root.with("o"));
+        return prefix.with(Tuple.of("o"));
     }
 }

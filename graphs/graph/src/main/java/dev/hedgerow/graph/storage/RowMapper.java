@@ -40,6 +40,7 @@ public final class RowMapper {
 
     private final PendingChange pending;
     private final List<DegreeLimit> minima;
+    private final List<TypeRowCodec> declared;
 
     public RowMapper(Schema schema) {
         this(schema, PendingChange.NONE);
@@ -50,6 +51,10 @@ public final class RowMapper {
         this.schema = schema;
         schema.storedNodes().forEach(type -> types.put(type.number(), new TypeRowCodec(type)));
         schema.edges().forEach(type -> types.put(type.number(), new TypeRowCodec(type)));
+        declared =
+                Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
+                        .map(this::of)
+                        .toList();
         Stream<DegreeLimit> own =
                 schema.edges().stream()
                         .flatMap(type ->
@@ -88,9 +93,7 @@ public final class RowMapper {
 
     /** The types that the schema declares, in its order, nodes first. */
     public List<TypeRowCodec> all() {
-        return Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
-                .map(this::of)
-                .toList();
+        return declared;
     }
 
     /** The same with the system types. */

@@ -8,10 +8,12 @@ import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.Tuple;
 import java.util.Collection;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +58,11 @@ public final class Sizes {
     }
 
     public static long of(Tuple tuple) {
-        return of(tuple.elements());
+        long bytes = 2;
+        for (int i = 0; i < tuple.size(); i++) {
+            bytes += of(tuple.get(i));
+        }
+        return bytes;
     }
 
     public static long of(Collection<? extends @Nullable Object> values) {
@@ -67,16 +73,26 @@ public final class Sizes {
         return bytes;
     }
 
+    private static long ofOpen(OpenValues.ByName properties) {
+        long bytes = 4;
+        for (int i = 0; i < properties.size(); i++) {
+            bytes += properties.name(i).length() + 2 + of(properties.value(i));
+        }
+        return bytes;
+    }
+
     private static long of(@Nullable Object value) {
         return switch (value) {
             case String text -> text.length() > LONG ? HeapSize.of(text) : text.length() + 2L;
+            case Long _, UUID _ -> SMALL;
+            case OpenValues.ByName properties -> ofOpen(properties);
             case byte[] raw -> raw.length + 2L;
             case Tuple nested -> of(nested);
             case Json json -> of(json.text());
             case Blob blob -> blob.bytes().length + 2L;
             case Vector vector -> 4L * vector.components().length;
             case FloatList floats -> floats.bytes();
-            case Map<?, ?> properties -> of(properties.keySet()) + of(properties.values());
+            case Map<?, ?> map -> of(map.keySet()) + of(map.values());
             case Collection<?> list -> list.size() > FEW ? HeapSize.of(list) : of(list);
             case null, default -> SMALL;
         };

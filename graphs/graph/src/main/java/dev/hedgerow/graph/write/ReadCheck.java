@@ -107,6 +107,12 @@ public final class ReadCheck {
             ReadSet reads,
             Consumer<Ref> depend) {
         var check = new ReadCheck(reads, rowMapper);
+        Consumer<Ref> dependOnce =
+                ref -> {
+                    if (!check.entities.contains(ref)) {
+                        depend.accept(ref);
+                    }
+                };
         var space = new BranchKeys(graph, branch.number());
         if (reads.size() > CONFLICTS_MAX) {
             space.rows().forEach(tx::addReadConflict);
@@ -121,7 +127,7 @@ public final class ReadCheck {
             throw new WriteRejected(new WriteOutcome.Conflict(now.head(), List.of(), true));
         }
         if (now.head().equals(check.at)) {
-            return new Premises(depend, Set.of(), check::hasAllEdges);
+            return new Premises(dependOnce, Set.of(), check::hasAllEdges);
         }
         var since = new HashSet<Ref>();
         Set<String> changed = new HashSet<>();
@@ -145,7 +151,7 @@ public final class ReadCheck {
         // retention removes the oldest entries of the log first
         boolean isComplete =
                 since.size() < CHANGED_MAX && now.get(keys -> keys.commit(check.at)).isPresent();
-        return isComplete ? new Premises(depend, since, check::hasAllEdges) : Premises.NONE;
+        return isComplete ? new Premises(dependOnce, since, check::hasAllEdges) : Premises.NONE;
     }
 
     /** Whether the statement depends on all edges of a node. */

@@ -16,8 +16,6 @@ import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,20 +42,22 @@ final class OpenCodec {
     private OpenCodec() {}
 
     static Tuple encode(OpenValues.ByName properties) {
-        var elements = new ArrayList<Object>(2 * properties.size());
-        properties.forEach((name, value) -> {
-            elements.add(name);
-            elements.add(element(value));
-        });
-        return Tuple.ofAll(elements);
+        var elements = new Object[2 * properties.size()];
+        for (int i = 0; i < properties.size(); i++) {
+            elements[2 * i] = properties.name(i);
+            elements[2 * i + 1] = element(properties.value(i));
+        }
+        return Tuple.of(elements);
     }
 
     static OpenValues.ByName decode(Tuple stored) {
-        var properties = new LinkedHashMap<String, Object>();
-        for (int i = 0; i < stored.size(); i += 2) {
-            properties.put(stored.string(i), value(stored.get(i + 1)));
+        var names = new String[stored.size() / 2];
+        var values = new Object[names.length];
+        for (int i = 0; i < names.length; i++) {
+            names[i] = stored.string(2 * i);
+            values[i] = value(stored.get(2 * i + 1));
         }
-        return new OpenValues.ByName(properties);
+        return OpenValues.ByName.ofSorted(names, values, names.length);
     }
 
     private static Object element(Object value) {
