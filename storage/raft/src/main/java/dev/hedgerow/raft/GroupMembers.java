@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupMembers {
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(2);
 
-    /** How long members have to follow the log before the voters change. */
+    /** How long members have to follow the log before the voters or the leader change. */
     private static final Duration FOLLOWS_MAX = Duration.ofSeconds(2);
 
     private static final Duration PAUSE = Duration.ofMillis(20);
@@ -290,7 +290,7 @@ public final class GroupMembers {
         if (next.isLeader()) {
             return;
         }
-        if (isSilent(next)) {
+        if (!answers(node)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE, "%s does not answer, so it cannot lead".formatted(node));
         }
@@ -301,6 +301,23 @@ public final class GroupMembers {
             stopLeading(e);
             throw e;
         }
+    }
+
+    /**
+     * Waits for an answer. A member that has just started, or has a new leader, is silent until its
+     * first heartbeat.
+     */
+    private boolean answers(InstanceId node) {
+        Deadline deadline = clock.deadline(FOLLOWS_MAX);
+        while (all().stream().anyMatch(each -> each.node().equals(node) && isSilent(each))) {
+            if (deadline.passed(clock)) {
+                return false;
+            }
+            clock.sleep(PAUSE);
+        }
+        // Only a leader knows silences, so the loss of the leadership ends the wait too.
+        requireLeader();
+        return true;
     }
 
     /** This node serves nothing any more in its term, so the members have to elect a leader. */

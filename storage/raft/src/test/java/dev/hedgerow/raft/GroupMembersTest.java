@@ -266,4 +266,18 @@ class GroupMembersTest {
             write(cluster, number(next), 2);
         }
     }
+
+    @Test
+    void leadershipMovesToANodeThatHasJustStarted() {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.foundWithOneRunning(3);
+            cluster.open(1);
+            write(cluster, 0, 1);
+            GroupMembers members = cluster.leader().members();
+            InstanceId late = members.all().getLast().node();
+            cluster.open(2);
+            members.transfer(late);
+            assertThat(cluster.leader().membership().self()).isEqualTo(late);
+        }
+    }
 }
