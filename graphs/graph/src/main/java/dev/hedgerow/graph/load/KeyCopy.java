@@ -96,6 +96,7 @@ public final class KeyCopy {
                                 new LoadWriter.Input(
                                         new Places(),
                                         Optional.empty(),
+                                        new UnreadRows(),
                                         steps ->
                                                 progress.at(
                                                         (total + Math.min(steps, total)) / 2,

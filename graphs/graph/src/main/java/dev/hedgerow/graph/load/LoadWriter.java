@@ -10,6 +10,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Constraints;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.schema.EdgeType;
@@ -42,7 +43,7 @@ final class LoadWriter implements AutoCloseable {
     private final RowMapper rowMapper;
     private final LoadRequest.Limits limits;
     private final Input input;
-    private final LoadViolations violations;
+    private final Violations violations;
     private final LoadedNodes nodes;
     private final BulkUniqueCheck uniques;
     private final BulkCardinalityCheck degrees;
@@ -61,10 +62,11 @@ final class LoadWriter implements AutoCloseable {
      *
      * @param sync the source location for stored rows that the load lacks, which are deleted; empty
      *     if they stay
+     * @param unread the rows that are not among the sorted ones, because their key is unknown
      * @param progress gets the number of steps: one for each row, and one more for a new or deleted
      *     edge
      */
-    record Input(Places places, Optional<String> sync, LongConsumer progress) {}
+    record Input(Places places, Optional<String> sync, UnreadRows unread, LongConsumer progress) {}
 
     /**
      * @param target receives the changes
@@ -75,7 +77,7 @@ final class LoadWriter implements AutoCloseable {
             RowMapper rowMapper,
             LoadRequest.Limits limits,
             Input input,
-            LoadViolations violations) {
+            Violations violations) {
         this.target = target;
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
@@ -120,7 +122,9 @@ final class LoadWriter implements AutoCloseable {
         }
         incoming();
         retireIds();
-        degrees.check(nodes);
+        if (input.unread().isEmpty()) {
+            degrees.check(nodes);
+        }
         uniques.write(target);
         target.finish();
     }
@@ -168,6 +172,17 @@ final class LoadWriter implements AutoCloseable {
             return Change.Kind.DELETED;
         }
         Change.Kind kind = isNew ? Change.Kind.INSERTED : Change.Kind.UPDATED;
+        if (found.row().isRefused()) {
+            // The corrected row can give up its unique values.
+            found.before()
+                    .ifPresent(entry ->
+                            uniques.add(
+                                    found.row(),
+                                    found.row().ref(),
+                                    type.decode(entry.value()),
+                                    null));
+            return kind;
+        }
         LoadedRow row = whole(found);
         if (!isNew && Arrays.equals(found.before().get().value(), row.row())) {
             return kind;
@@ -296,7 +311,9 @@ final class LoadWriter implements AutoCloseable {
     }
 
     private void missing(EdgeRef edge, boolean source, String place) {
-        violations.add(Constraints.endMissing(place, rowMapper, edge, source));
+        if (!input.unread().canHave(rowMapper.schema().edge(edge.type()).end(source))) {
+            violations.add(Constraints.endMissing(place, rowMapper, edge, source));
+        }
     }
 
     /**

@@ -41,7 +41,9 @@ public final class LoadedRow {
     private static final int VERSION = 16;
     private static final int COMPLETE = 32;
 
-    // The result of a merge is in the other bits of the flags.
+    private static final int REFUSED = 64;
+
+    // A row of a merge has its result instead of the flags.
     private static final byte INSERTED = 0x40;
     private static final byte UPDATED = (byte) 0x80;
     private static final byte DELETED = (byte) 0xc0;
@@ -82,6 +84,10 @@ public final class LoadedRow {
         byte[] place = Places.encode(typed.place());
         if (typed.op() == RowOperation.DELETE) {
             return value(PRESENT | GOES, place, typed.ifVersion(), BranchOverlay.TOMBSTONE);
+        }
+        if (typed.content().isRefused()) {
+            return value(
+                    demand(typed.op()) | REFUSED, place, Optional.empty(), BranchOverlay.TOMBSTONE);
         }
         byte[] row = type.encode(TypedRow.over(Map.of(), given));
         if (!isPart(typed.op(), given.size(), type.type())) {
@@ -195,6 +201,11 @@ public final class LoadedRow {
     /** For a load: whether the row is deleted. */
     boolean goes() {
         return (value[0] & GOES) != 0;
+    }
+
+    /** For a load: whether the row has only its key, because a value is invalid. */
+    boolean isRefused() {
+        return (value[0] & REFUSED) != 0;
     }
 
     /** For a load: whether the row has only some properties. */

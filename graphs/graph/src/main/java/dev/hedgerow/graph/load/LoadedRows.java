@@ -8,6 +8,7 @@ import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.graph.write.RowApplier;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -34,7 +35,7 @@ final class LoadedRows implements AutoCloseable {
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final Optional<String> sync;
-    private final LoadViolations violations;
+    private final Violations violations;
     private final ExternalSorter edges;
     private @Nullable PeekingCursor deleted;
     private @Nullable LoadedType type;
@@ -53,7 +54,7 @@ final class LoadedRows implements AutoCloseable {
             RowMapper rowMapper,
             LoadRequest.Limits limits,
             Optional<String> sync,
-            LoadViolations violations) {
+            Violations violations) {
         this.loaded = new PeekingCursor(sorted);
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
@@ -187,7 +188,7 @@ final class LoadedRows implements AutoCloseable {
     }
 
     /** Reports two rows of a load for the same node or edge. */
-    static Violation repeated(String place, String first, EntityKey key) {
+    private static Violation repeated(String place, String first, EntityKey key) {
         return new Violation(
                 place,
                 "%s is already in %s".formatted(key, first),

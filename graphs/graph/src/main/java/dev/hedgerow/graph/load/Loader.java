@@ -6,7 +6,6 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergePreview;
@@ -46,7 +45,7 @@ import dev.hedgerow.store.TransactionOptions;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -57,6 +56,9 @@ import java.util.OptionalLong;
  * with a bulk load and published by one small transaction. So a crash leaves either all rows or
  * none. Writers of the branch are refused from the end of reading to the end of the load; readers
  * continue.
+ *
+ * <p>A load with an invalid row, small or large, goes through the same checks in key order without
+ * writing, so that one answer has all its problems.
  */
 public final class Loader {
     /** The maximum number of listed invalid lines. */
@@ -126,7 +128,7 @@ public final class Loader {
     private WriteOutcome write(Input input) {
         Violations violations = input.typing.violations();
         if (!violations.isEmpty()) {
-            return violations.rejected();
+            return input.statement.isPresent() ? violations.rejected() : trial(input);
         }
         return input.large ? commitLarge(input) : commit(input);
     }
@@ -172,24 +174,40 @@ public final class Loader {
 
     /** Previews the load, or returns the reason for its refusal. */
     public LoadRequest.Preview preview(LoadRequest request) {
-        try (var input = input(request, true);
-                var open =
-                        BranchSnapshot.open(graphContext, new ViewAddress.Head(request.branch()))) {
-            if (!input.typing.violations().isEmpty()) {
-                input.typing.violations().rejected().orThrow();
-            }
-            check(open.branch(), open.branch(), input);
+        try (var input = input(request, true)) {
             var page = new ChangePage(MergePreview.Page.FIRST);
-            var listed = new ListedChanges(input.rowMapper, open.layers(), page::add);
-            var violations = new LoadViolations(VIOLATIONS_MAX);
-            try (var writer = writer(listed, open, input, violations)) {
-                writer.write(input.sorter.sorted());
-                refusal(writer, open.layers(), violations).ifPresent(WriteOutcome::orThrow);
-                return new LoadRequest.Preview(
-                        open.layers().head(), writer.counts(), page.changes());
-            }
+            Committed tried = trial(input, page::add).orThrow();
+            return new LoadRequest.Preview(tried.commit(), tried.counts(), page.changes());
         } catch (Committer.SchemaChanged moved) {
             throw schemaChanged();
+        }
+    }
+
+    private WriteOutcome trial(Input input) {
+        return trial(input, (_, _, _, _) -> {});
+    }
+
+    /** Checks all rows, and writes nothing. A valid load gets the head as its commit. */
+    private WriteOutcome trial(Input input, ChangePage.Sink page) {
+        input.typing.take(input::sort);
+        Violations violations = input.typing.violations();
+        boolean isInvalid = !violations.isEmpty();
+        try (var open =
+                        BranchSnapshot.open(
+                                graphContext, new ViewAddress.Head(input.request.branch()));
+                var writer =
+                        writer(
+                                new ListedChanges(input.rowMapper, open.layers(), page),
+                                open,
+                                input,
+                                violations)) {
+            check(open.branch(), open.branch(), input);
+            writer.write(input.sorter.sorted());
+            return isInvalid
+                    ? violations.rejected()
+                    : refusal(writer, open.layers(), violations)
+                            .orElseGet(() ->
+                                    new Committed(open.layers().head(), writer.counts(), false));
         }
     }
 
@@ -253,16 +271,32 @@ public final class Loader {
         }
 
         void read() {
-            for (RowSource source : request.sources()) {
-                for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
-                    switch (part.get()) {
-                        case Row row -> read(row);
-                        case RowBatch batch -> read(batch);
+            request.sources().forEach(this::read);
+            addHeld();
+            progress();
+        }
+
+        private void read(RowSource source) {
+            RowBatch last = null;
+            boolean hasBadRow = false;
+            for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
+                switch (part.get()) {
+                    case Row row -> {
+                        hasBadRow |= row instanceof Row.BadRow;
+                        read(row);
+                    }
+                    case RowBatch batch -> {
+                        last = batch;
+                        read(batch);
                     }
                 }
             }
-            addHeld();
-            progress();
+            // All rows of a table have one type. In another file, a bad row can be any node.
+            if (hasBadRow && last != null) {
+                rowMapper.schema().node(last.type()).ifPresent(typing.unread()::add);
+            } else if (hasBadRow) {
+                typing.unread().addAnyNode();
+            }
         }
 
         private void read(Row row) {
@@ -356,9 +390,7 @@ public final class Loader {
         }
 
         private void sort(TypedRow row) {
-            if (typing.violations().isEmpty()) {
-                sorter.add(LoadedRow.key(row.ref()), LoadedRow.value(row, rowMapper.of(row.ref())));
-            }
+            sorter.add(LoadedRow.key(row.ref()), LoadedRow.value(row, rowMapper.of(row.ref())));
         }
 
         /** The source location for rows that a sync deletes; empty in other modes. */
@@ -393,17 +425,17 @@ public final class Loader {
 
     private WriteOutcome commit(Input input) {
         TypedRows typed = input.typing.rows();
-        var places = new HashMap<Ref, String>();
-        for (TypedRow row : typed.list()) {
-            String first = places.putIfAbsent(row.ref(), row.place());
-            if (first != null) {
-                EntityKey key = typed.rows().key(row.ref());
-                typed.violations().add(LoadedRows.repeated(row.place(), first, key));
-            }
+        var refs = new HashSet<Ref>();
+        if (!typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
+            return trial(input);
         }
-        return typed.violations().isEmpty()
-                ? committer.commit(input.commit(), deletionsFirst(typed))
-                : typed.violations().rejected();
+        WriteOutcome outcome = committer.commit(input.commit(), deletionsFirst(typed));
+        // A transaction leaves out a node that lacks a property, and then rejects its edges too.
+        return outcome instanceof WriteOutcome.Rejected
+                        && input.statement.isEmpty()
+                        && trial(input) instanceof WriteOutcome.Rejected all
+                ? all
+                : outcome;
     }
 
     /**
@@ -421,18 +453,19 @@ public final class Loader {
     }
 
     private LoadWriter writer(
-            BulkLoadSink target, BranchSnapshot open, Input input, LoadViolations violations) {
+            BulkLoadSink target, BranchSnapshot open, Input input, Violations violations) {
         return new LoadWriter(
                 target,
                 open.layers(),
                 graphContext.rows(open.branch()),
                 graphContext.loads(),
-                new LoadWriter.Input(input.places, input.sync(), input::written),
+                new LoadWriter.Input(
+                        input.places, input.sync(), input.typing.unread(), input::written),
                 violations);
     }
 
     private static Optional<WriteOutcome> refusal(
-            LoadWriter writer, BranchOverlay branchOverlay, LoadViolations violations) {
+            LoadWriter writer, BranchOverlay branchOverlay, Violations violations) {
         if (!writer.outdated().isEmpty()) {
             return Optional.of(new WriteOutcome.Conflict(branchOverlay.head(), writer.outdated()));
         }

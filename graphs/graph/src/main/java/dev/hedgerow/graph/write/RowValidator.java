@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
@@ -8,6 +9,7 @@ import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.load.LoadViolations;
+import dev.hedgerow.graph.load.UnreadRows;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -55,6 +57,7 @@ public final class RowValidator {
     private final Optional<LoadRequest.Mode> mode;
     private final Violations violations;
     private final List<TypedRow> typed = new ArrayList<>();
+    private final UnreadRows unread = new UnreadRows();
     private boolean taken;
     private long bytes;
 
@@ -97,13 +100,20 @@ public final class RowValidator {
         return violations;
     }
 
+    public UnreadRows unread() {
+        return unread;
+    }
+
     public TypedRows rows() {
         return new TypedRows(rowMapper, List.copyOf(typed), violations);
     }
 
     public void add(Row row) {
         switch (row) {
-            case Row.BadRow bad -> violations.add(bad.violation());
+            case Row.BadRow bad -> {
+                violations.add(bad.violation());
+                unread.add();
+            }
             case Row.NodeRow node ->
                     rowMapper
                             .schema()
@@ -209,6 +219,11 @@ public final class RowValidator {
 
     private void unknown(String kind, Row row, String type) {
         boolean node = kind.equals("node");
+        if (node) {
+            unread.addAnyNode();
+        } else {
+            unread.add();
+        }
         List<EdgeType> pairs = rowMapper.schema().edges(type);
         if (!node && pairs.size() > 1) {
             violations.add(
@@ -245,14 +260,23 @@ public final class RowValidator {
         String place = row.place().toString();
         var ids = RowIds.of(type, row.id(), row.values());
         RowOperation rowOperation = op(row.op(), type.hasGeneratedId(), ids.isGiven());
-        content(rowOperation, type, ids.values(), place)
-                .flatMap(content -> content.withKey(key(type, content, ids, row)))
-                .ifPresent(content ->
-                        add(
-                                rowOperation,
-                                new NodeRef(type.number(), content.key()),
-                                content,
-                                row.ifVersion()));
+        Optional<Content> content =
+                content(rowOperation, type, ids.values(), place)
+                        .flatMap(valid -> valid.withKey(key(type, valid, ids, row)));
+        if (content.isPresent()) {
+            add(
+                    rowOperation,
+                    new NodeRef(type.number(), content.get().key()),
+                    content.get(),
+                    row.ifVersion());
+        } else if (!type.key().stream().map(Property::name).allMatch(ids.values()::containsKey)) {
+            unread.add(type);
+        } else {
+            addRefused(
+                    rowOperation,
+                    keyOfRefused(type, ids).map(key -> new NodeRef(type.number(), key)),
+                    place);
+        }
     }
 
     private void add(Row.EdgeRow row, EdgeType type) {
@@ -262,14 +286,83 @@ public final class RowValidator {
         RowOperation rowOperation = op(row.op(), generatedId, ids.isGiven());
         Optional<Tuple> from = end(type.from(), row.from(), place, " from");
         Optional<Tuple> to = end(type.to(), row.to(), place, " to");
-        content(rowOperation, type, ids.values(), place)
-                .flatMap(content -> content.withKey(key(type, content, ids, row)))
-                .ifPresent(content -> {
-                    if (from.isPresent() && to.isPresent()) {
-                        var ref = new EdgeRef(type.number(), from.get(), to.get(), content.key());
-                        add(rowOperation, ref, content, row.ifVersion());
-                    }
-                });
+        Optional<Content> content =
+                content(rowOperation, type, ids.values(), place)
+                        .flatMap(valid -> valid.withKey(key(type, valid, ids, row)));
+        if (from.isEmpty() || to.isEmpty()) {
+            unread.add();
+        } else if (content.isPresent()) {
+            var ref = new EdgeRef(type.number(), from.get(), to.get(), content.get().key());
+            add(rowOperation, ref, content.get(), row.ifVersion());
+        } else {
+            addRefused(
+                    rowOperation,
+                    keyOfRefused(type, ids)
+                            .map(key -> new EdgeRef(type.number(), from.get(), to.get(), key)),
+                    place);
+        }
+    }
+
+    /** The own key of an invalid row, if that part is valid. The problems are reported already. */
+    private Optional<Tuple> keyOfRefused(EntityType type, RowIds given) {
+        if (type.key().isEmpty()) {
+            return Optional.of(
+                    type instanceof EdgeType edge && !edge.isMulti()
+                            ? Tuple.of()
+                            : Tuple.of(
+                                    given.ids().stream()
+                                            .filter(id ->
+                                                    id.length() <= ID_MAX
+                                                            && JsonTree.isWellFormed(id))
+                                            .findFirst()
+                                            .orElseGet(ids::body)));
+        }
+        var raw = new ArrayList<Object>();
+        type.key()
+                .forEach(part ->
+                        Optional.ofNullable(given.values().get(part.name())).ifPresent(raw::add));
+        return raw.size() == type.key().size()
+                        && rowMapper.of(type).check().key(raw, "")
+                                instanceof RowCheck.Key(List<Object> values)
+                ? Optional.of(EntityKeyCodec.encode(type.key(), values))
+                : Optional.empty();
+    }
+
+    /**
+     * A load keeps the key of an invalid row, to find repeated keys and missing nodes in the same
+     * run.
+     */
+    private void addRefused(RowOperation rowOperation, Optional<Ref> ref, String place) {
+        if (ref.isEmpty()) {
+            unread.add();
+        } else if (mode.isPresent()) {
+            bytes += taken ? 0 : KEYS * (KEY_BYTES + Sizes.of(ref.get().tuple()));
+            typed.add(
+                    new TypedRow(
+                            rowOperation,
+                            ref.get(),
+                            place,
+                            Optional.empty(),
+                            new RefusedContent()));
+        }
+    }
+
+    private record RefusedContent() implements TypedRow.Content {
+        @Override
+        public Map<Integer, @Nullable Object> given() {
+            return Map.of();
+        }
+
+        @Override
+        public boolean isRefused() {
+            return true;
+        }
+
+        @Override
+        public @Nullable Map<Integer, Object> onto(
+                @Nullable Map<Integer, Object> stored, Violations violations) {
+            return null;
+        }
     }
 
     private RowOperation op(RowOperation rowOperation, boolean generatedId, boolean hasId) {

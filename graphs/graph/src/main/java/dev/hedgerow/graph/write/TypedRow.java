@@ -29,6 +29,14 @@ public record TypedRow(
         /** The parsed values of the row, by number of the property; null clears the value. */
         Map<Integer, @Nullable Object> given();
 
+        /**
+         * Whether the row has an invalid value. Its load fails, and needs its key to check the
+         * other rows.
+         */
+        default boolean isRefused() {
+            return false;
+        }
+
         /** The change from which the row was made, if a statement has computed it. */
         default Optional<Change> computed() {
             return Optional.empty();

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.load;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
@@ -37,6 +38,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random tables go into two graphs: as column batches through a bulk load, and as single rows
@@ -196,6 +199,88 @@ class BatchLoadModelTest {
                                             .contains("1 more row"));
             assertThat(test.state(Branch.MAIN)).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 15 << 20})
+    void oneAnswerHasInvalidValuesRepeatedKeysAndMissingNodes(long transactionBytes) {
+        try (var test =
+                graph(
+                        "node N { k: I64 @key  size: I32  tag: String? @unique }  edge E: N -> N { w: I32? }",
+                        transactionBytes)) {
+            String nodes = "k,size,tag\n1,big,\n2,2,a\n1,1,\nx,3,\n4,4,a\n5,big,\n";
+            String edges = "from,to,w\n5,2,1\n2,5,heavy\n2,9,1\n8,2,light\n2,5,1\n1\n";
+
+            assertThat(problems(test, nodes, edges))
+                    .satisfiesExactly(
+                            each ->
+                                    assertThat(each)
+                                            .startsWith("e.csv:3: w:")
+                                            .contains("1 more row"),
+                            each ->
+                                    assertThat(each)
+                                            .startsWith("e.csv:4:")
+                                            .contains("no N[9]", "1 more row"),
+                            each ->
+                                    assertThat(each)
+                                            .startsWith("e.csv:6:")
+                                            .contains("is already in e.csv:3"),
+                            each -> assertThat(each).startsWith("e.csv:7: the record has 1 field"),
+                            each -> assertThat(each).startsWith("n.csv:2: size:"),
+                            each ->
+                                    assertThat(each)
+                                            .startsWith("n.csv:4:")
+                                            .contains("is already in n.csv:2"),
+                            each -> assertThat(each).startsWith("n.csv:5: k:"),
+                            each -> assertThat(each).startsWith("n.csv:6:").contains("tag"));
+            assertThat(test.state(Branch.MAIN)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 15 << 20})
+    void invalidRowCausesNoFurtherProblems(long transactionBytes) {
+        try (var test =
+                graph(
+                        "node N { k: I64 @key  size: I32  tag: String? @unique }  edge E: N -> N @card(1..1) { w: I32? }",
+                        transactionBytes)) {
+            String nodes = "k,size,tag\n1,1,a\n2,2,b\n";
+            String edges = "from,to,w\n1,2,1\n2,1,1\n";
+
+            assertThat(problems(test, "k,size\n1,1\n2,2,2\n", edges))
+                    .singleElement(STRING)
+                    .contains("3 fields");
+            assertThat(problems(test, "key,size\n1,1\n2,2\n", edges))
+                    .singleElement(STRING)
+                    .contains("no property");
+            assertThat(problems(test, "k\n1\n2\n", edges))
+                    .singleElement(STRING)
+                    .contains("`size` is missing");
+            assertThat(problems(test, nodes, "from,to,w\n1,2,1\n2,1,x\n"))
+                    .singleElement(STRING)
+                    .contains("e.csv:3: w:");
+            assertThat(problems(test, nodes, "from,to\n1,2\n2,x\n"))
+                    .singleElement(STRING)
+                    .contains("'x'");
+            var _ =
+                    test.graph
+                            .load(request(Map.of("N=n.csv", nodes, "E=e.csv", edges), Mode.MERGE))
+                            .orThrow();
+            assertThat(problems(test, "k,size,tag\n1,x,b\n2,2,a\n", edges))
+                    .singleElement(STRING)
+                    .contains("n.csv:2: size:");
+        }
+    }
+
+    /** The problems of a load, which its preview must have too. */
+    private static List<String> problems(TestGraph test, String nodes, String edges) {
+        var files = Map.of("N=n.csv", nodes, "E=e.csv", edges);
+        var rejected = (WriteOutcome.Rejected) test.graph.load(request(files, Mode.MERGE));
+        assertThatThrownBy(() -> test.graph.previewLoad(request(files, Mode.MERGE)))
+                .isInstanceOfSatisfying(
+                        HedgerowException.class,
+                        e -> assertThat(e.violations()).isEqualTo(rejected.violations()));
+        return rejected.violations().stream().map(Violation::toString).toList();
     }
 
     @Test
