@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import dev.hedgerow.files.parquet.MappedParquetSource;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +19,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +102,43 @@ class ParquetTest {
                         "column 'body' needs 2 MiB",
                         "row_group_size",
                         "HEDGEROW_HEAP");
+    }
+
+    private Path file(String resource) throws IOException {
+        return Files.write(folder.resolve(resource), bytes(resource));
+    }
+
+    /** A decimal would be no id and no date, and an open graph would round it. */
+    @Test
+    void decimalsWithoutAFractionAreIntegers() throws IOException {
+        try (RowSource rows =
+                Parquet.open(file("whole-decimals.parquet"), ResourceAccount.UNLIMITED)) {
+            assertThat(((Row.NodeRow) rows.next().orElseThrow()).values())
+                    .containsEntry("nested", List.of((1L << 53) + 1, BigInteger.TEN.pow(30)))
+                    .containsEntry("short", 19_000L)
+                    .containsEntry("long", (1L << 53) + 1);
+        }
+    }
+
+    /** One row has 20,000 structs, whose member has a name of 1,000 characters. */
+    @Test
+    void namesOfMembersCountTowardsTheSizeOfARow() {
+        assertThatThrownBy(() -> rows(bytes("long-member.parquet"), ResourceAccount.UNLIMITED))
+                .hasMessageContaining("a row has more than 16 MiB");
+    }
+
+    /** A load would sort the expanded rows on disk. */
+    @Test
+    void loadOfASmallFileCannotExpandWithoutLimit() throws IOException {
+        try (RowSource source =
+                new MappedParquetSource(
+                        CsvLayout.node("N=n.parquet"), file("long-text.parquet"), 1 << 20)) {
+            assertThatThrownBy(() ->
+                            Stream.generate(source::nextPart)
+                                    .takeWhile(Optional::isPresent)
+                                    .forEach(_ -> {}))
+                    .hasMessageContaining("n.parquet expands to more than 100 times its size");
+        }
     }
 
     @Test

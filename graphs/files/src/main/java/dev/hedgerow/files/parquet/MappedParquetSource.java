@@ -30,12 +30,21 @@ public final class MappedParquetSource extends BatchSource {
     private final CsvLayout mapping;
     private final Path content;
     private final long bytes;
+    private final long bytesFree;
     private @Nullable ParquetSource source;
     private @Nullable TablePlan plan;
     private long expanded;
     private boolean ended;
 
     public MappedParquetSource(CsvLayout mapping, Path content) {
+        this(mapping, content, BYTES_FREE);
+    }
+
+    /**
+     * @param bytesFree takes the place of {@link #BYTES_FREE}
+     */
+    public MappedParquetSource(CsvLayout mapping, Path content, long bytesFree) {
+        this.bytesFree = bytesFree;
         this.mapping = mapping;
         this.content = content;
         bytes = content.toFile().length();
@@ -64,7 +73,7 @@ public final class MappedParquetSource extends BatchSource {
         }
         if (source.nextPart().orElse(null) instanceof RowBatch batch) {
             expanded += batch.bytes() + (long) Long.BYTES * batch.size();
-            if (expanded > Math.max(BYTES_FREE, EXPANSION_MAX * bytes)) {
+            if (expanded > Math.max(bytesFree, EXPANSION_MAX * bytes)) {
                 throw HedgerowException.of(
                         Failure.LIMIT_EXCEEDED,
                         "%s expands to more than %d times its size: write it without dictionaries and compression, or as CSV"

@@ -51,7 +51,7 @@ final class ParquetValue {
         }
         if (isDecimal(field)) {
             int scale = scale(field);
-            return number -> BigDecimal.valueOf(number, scale);
+            return number -> scale == 0 ? (Object) number : BigDecimal.valueOf(number, scale);
         }
         if (logical.isSetDATE() || field.is(ConvertedType.DATE)) {
             return days -> LocalDate.ofEpochDay(days).toString();
@@ -234,10 +234,6 @@ final class ParquetValue {
         return field.logical().isSetDECIMAL() || field.is(ConvertedType.DECIMAL);
     }
 
-    static boolean isWholeDecimal(Field field) {
-        return isDecimal(field) && scale(field) == 0;
-    }
-
     private static int scale(Field field) {
         int scale =
                 field.logical().isSetDECIMAL()
@@ -254,7 +250,12 @@ final class ParquetValue {
         if (bytes.length > DIGITS_MAX) {
             throw new IllegalArgumentException("a decimal has %,d bytes".formatted(bytes.length));
         }
-        return new BigDecimal(new BigInteger(bytes), scale);
+        var number = new BigInteger(bytes);
+        if (scale > 0) {
+            return new BigDecimal(number, scale);
+        }
+        // As a decimal it would be no id and no date, and an open graph would round it to a float.
+        return number.bitLength() < Long.SIZE ? (Object) number.longValue() : number;
     }
 
     private static ChronoUnit unit(TimeUnit unit) {

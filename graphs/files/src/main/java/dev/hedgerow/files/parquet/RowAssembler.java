@@ -3,8 +3,6 @@ package dev.hedgerow.files.parquet;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.RowBatch;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -400,25 +398,16 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
     }
 
     private final class Leaf extends PrimitiveConverter {
-        private final boolean isWhole;
+
         private final LongFunction<Object> integer;
         private final Function<byte[], Object> binary;
         private final Consumer<@Nullable Object> parent;
 
         Leaf(Field field, Consumer<@Nullable Object> parent) {
-            this.isWhole = ParquetValue.isWholeDecimal(field);
+
             this.integer = ParquetValue.ofInteger(field);
             this.binary = ParquetValue.ofBytes(field);
             this.parent = parent;
-        }
-
-        /** An open graph would round a decimal to a float. */
-        private static Object whole(Object value) {
-            if (!(value instanceof BigDecimal decimal)) {
-                return value;
-            }
-            BigInteger number = decimal.toBigInteger();
-            return number.bitLength() < Long.SIZE ? (Object) number.longValue() : number;
         }
 
         private void add(Object value) {
@@ -429,10 +418,7 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
         @Override
         public void addBinary(Binary value) {
             count(value.length());
-            add(
-                    isWhole
-                            ? whole(binary.apply(value.getBytesUnsafe()))
-                            : binary.apply(value.getBytesUnsafe()));
+            add(binary.apply(value.getBytesUnsafe()));
         }
 
         @Override
@@ -457,7 +443,7 @@ final class RowAssembler extends RecordMaterializer<RowAssembler> {
 
         @Override
         public void addLong(long value) {
-            add(isWhole ? whole(integer.apply(value)) : integer.apply(value));
+            add(integer.apply(value));
         }
     }
 }

@@ -2,10 +2,17 @@ package dev.hedgerow.server.live.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.LoadResource;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -37,6 +44,32 @@ class LoadEventsTest {
                 assertThat(response.body().contains("building their columns")).isEqualTo(count > 1);
                 assertThat(rows(server)).isEqualTo(before + count);
             }
+        }
+    }
+
+    /**
+     * Otherwise a token could run any number of loads of small files whose rows fill the buffers.
+     */
+    @Test
+    void loadOfParquetIsChargedItsFullBuffers() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            server.towns("towns");
+            Core core = server.node().core();
+            var charged = new AtomicLong();
+            var load =
+                    new LoadResource.Load(
+                            "main",
+                            List.of(RowSource.of("small.parquet", List.of())),
+                            "",
+                            Optional.empty(),
+                            (_, _) -> charged.set(core.engine().queries().load().bytes()),
+                            LoadRequest.Mode.MERGE);
+
+            var _ =
+                    core.loads()
+                            .load(core.accessTokens().anyCaller(server.token(), ""), "towns", load);
+
+            assertThat(charged.get()).isGreaterThan(8 << 20);
         }
     }
 
