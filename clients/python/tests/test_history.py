@@ -95,6 +95,25 @@ def test_operation_is_awaited(db: hedgerow.Client, shop: Graph) -> None:
         shop.info()
 
 
+def test_progress_bar_shows_the_remaining_time_of_a_step(monkeypatch: pytest.MonkeyPatch) -> None:
+    now = iter([0.0, 1.0, 2.0, 5.0, 6.0, 9.0])
+    monkeypatch.setattr("time.monotonic", lambda: next(now))
+    output = io.StringIO()
+    bar = ProgressBar("load", True, output)
+    for done in (100, 200, 500):
+        bar.update(Progress(done, 1000, "rows read", "2 MB"))
+    for done in (0, 250):
+        bar.update(Progress(done, 1000, "rows written"))
+
+    assert [line.split(" of 1,000 ")[1].rstrip() for line in output.getvalue().split("\r")[1:]] == [
+        "rows read, 2 MB  1 s",
+        "rows read, 2 MB  2 s",
+        "rows read, 2 MB  5 s, 5 s left",
+        "rows written  6 s",
+        "rows written  9 s, 9 s left",
+    ]
+
+
 def test_progress_bar_leaves_an_empty_line(monkeypatch: pytest.MonkeyPatch) -> None:
     now = iter(range(100))
     monkeypatch.setattr("time.monotonic", lambda: float(next(now)))

@@ -25,6 +25,8 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
                 `The import creates ${plural(created, `${type} node`)} with only a key.`,
                 { text: "Leave these relationships out", choice: { missing: "SKIP" } },
             ];
+        case "KEPT_NODE":
+            return [`${plural(rows, `${type} node`)} with only a key, ${some}`, "They stay, with their relationships."];
         case "NO_NODE":
             return [
                 `${plural(rows, "row")} with a ${column} that no ${type} has, ${some}`,

@@ -19,18 +19,25 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * An import of files, which the node reads. Closing it cancels the work, and deletes the files
  * there.
  *
  * <p>Only the node that has received the files knows the import. If a request reaches another one,
- * after a failover or because a new graph was placed in another cell, the files are sent again.
+ * after a failover or because a new graph was placed in another cell, the files are sent again. If
+ * one has changed since the proposal, the request fails, because nobody has seen its rows.
  */
 public final class GraphImport implements AutoCloseable {
     private static final int ATTEMPTS = 3;
@@ -47,6 +54,12 @@ public final class GraphImport implements AutoCloseable {
     private final SequencedSet<Optional<String>> routes = new LinkedHashSet<>();
 
     private Optional<Import.ImportChoices> choices = Optional.empty();
+
+    /** The checksum of each file as it was last sent. */
+    private final Map<Upload, Long> checksums = new HashMap<>();
+
+    /** The same for the proposal that the caller has seen. */
+    private Map<Upload, Long> proposed = Map.of();
 
     /**
      * A file to send.
@@ -78,7 +91,9 @@ public final class GraphImport implements AutoCloseable {
         choices = Optional.of(chosen);
         routes.addLast(chosen.graph());
         send();
-        return persistently(() -> proposal(result), this::send);
+        P made = persistently(() -> proposal(result), this::send);
+        proposed = Map.copyOf(checksums);
+        return made;
     }
 
     private <P> P proposal(Class<P> result) {
@@ -97,11 +112,16 @@ public final class GraphImport implements AutoCloseable {
             long before = sent;
             long size = file.content().toFile().length();
             var request = new SendImportFileRequest(id, file.name(), file.path(), routes.getLast());
+            var checksum = new AtomicReference<>(new CRC32C());
             HttpRequest.BodyPublisher body =
-                    BodyPublishers.ofInputStream(() ->
-                            new Load.CountedStream(
-                                    open(file.content()),
-                                    bytes -> listener.sent(before + bytes, total)));
+                    BodyPublishers.ofInputStream(() -> {
+                        // a repeated request reads the file again
+                        var fresh = new CRC32C();
+                        checksum.set(fresh);
+                        return new Load.CountedStream(
+                                new CheckedInputStream(open(file.content()), fresh),
+                                bytes -> listener.sent(before + bytes, total));
+                    });
             var _ =
                     transport.write(
                             transport
@@ -112,6 +132,7 @@ public final class GraphImport implements AutoCloseable {
                                                     ? body
                                                     : BodyPublishers.fromPublisher(body, size)),
                             Import.ImportFile.class);
+            checksums.put(file, Objects.requireNonNull(checksum.get()).getValue());
             sent += size;
         }
     }
@@ -142,6 +163,14 @@ public final class GraphImport implements AutoCloseable {
 
     private void proposeAgain() {
         send();
+        for (Upload file : files) {
+            if (!Objects.equals(proposed.get(file), checksums.get(file))) {
+                throw ClientException.local(
+                        Failure.WRONG_STATE,
+                        "%s has changed since the proposal, and the node has lost its copy: import it again"
+                                .formatted(file.content()));
+            }
+        }
         var _ = proposal(Object.class);
     }
 

@@ -71,7 +71,8 @@ public interface ImportEndpoints {
      * graph. With {@code on} they are a commit on that branch. Otherwise they are a commit on a new
      * branch of the graph, with a review for its merge into {@code main}. After a failure, and when
      * the import is deleted meanwhile, there is neither the graph nor the branch. A repeated
-     * request gets the first response.
+     * request gets the first response, and one for another graph or branch fails with {@code
+     * wrong_state}.
      */
     Endpoint<LoadImportRequest, Import.LoadedImport> LOAD_IMPORT =
             Endpoint.post(

@@ -12,6 +12,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Values;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,21 +57,99 @@ final class CurrentGraph {
         }
     }
 
-    /** Adds the nodes of some types, whose key is one property, to the hashes of their keys. */
-    void addNodes(Map<NodeType, LongSet> keys) {
+    /**
+     * Adds the nodes of some types, whose key is one property, to the hashes of their keys.
+     *
+     * @param synced the types whose nodes with only a key are left out, so that a reference creates
+     *     them again
+     */
+    void addNodes(Map<NodeType, LongSet> keys, Set<NodeType> synced) {
+        readNodes(
+                keys.keySet(),
+                (type, node) -> {
+                    if (!synced.contains(type) || !hasOnlyKey(type, node)) {
+                        Objects.requireNonNull(keys.get(type)).add(hash(type, node));
+                    }
+                });
+    }
+
+    private void readNodes(Set<NodeType> types, BiConsumer<NodeType, Row.NodeRow> consumer) {
         var byName = new HashMap<String, NodeType>();
-        keys.keySet().stream()
+        types.stream()
                 .filter(type -> !type.hasGeneratedId())
                 .forEach(type -> byName.put(type.name(), type));
         if (!byName.isEmpty()) {
             read(row -> {
                 if (row instanceof Row.NodeRow node && byName.containsKey(node.type())) {
-                    NodeType type = byName.get(node.type());
-                    Objects.requireNonNull(keys.get(type))
-                            .add(Cells.hash(key(type.key(), node.values()).getFirst()));
+                    consumer.accept(byName.get(node.type()), node);
                 }
             });
         }
+    }
+
+    private static long hash(NodeType type, Row.NodeRow node) {
+        return Cells.hash(key(type.key(), node.values()).getFirst());
+    }
+
+    /** Whether the node is what a reference would have created. */
+    private static boolean hasOnlyKey(NodeType type, Row.NodeRow node) {
+        return type.properties().stream()
+                .filter(property -> !type.key().contains(property))
+                .allMatch(property -> {
+                    Object raw = node.values().get(property.name());
+                    return raw == null
+                            || (property.defaultValue().isPresent()
+                                    && Values.typed(property, raw, "")
+                                            .equals(
+                                                    new Values.Typed(
+                                                            property.defaultValue().get())));
+                });
+    }
+
+    /**
+     * Passes the key of each node that has nothing else, that the files lack, and that is the end
+     * of an edge.
+     *
+     * @param written the types to search, and whether the files have the node with a hash
+     * @param replaced the names of the edge types that do not count
+     */
+    void readReferenced(
+            Map<NodeType, LongPredicate> written,
+            Set<String> replaced,
+            BiConsumer<NodeType, String> consumer) {
+        var lacking = new HashMap<String, LongSet>();
+        readNodes(
+                written.keySet(),
+                (type, node) -> {
+                    if (hasOnlyKey(type, node)
+                            && !Objects.requireNonNull(written.get(type)).test(hash(type, node))) {
+                        lacking.computeIfAbsent(type.name(), _ -> new LongSet())
+                                .add(hash(type, node));
+                    }
+                });
+        if (lacking.isEmpty()) {
+            return;
+        }
+        var passed = new LongSet();
+        BiConsumer<NodeType, List<Object>> end =
+                (type, key) -> {
+                    LongSet nodes = lacking.get(type.name());
+                    String text = key.getFirst().toString();
+                    if (nodes != null
+                            && nodes.contains(Cells.hash(text))
+                            && passed.add(Hash.of(List.of(type.name(), text)))) {
+                        consumer.accept(type, text);
+                    }
+                };
+        read(row -> {
+            if (row instanceof Row.EdgeRow edge && !replaced.contains(edge.type())) {
+                schema.edge(edge.type())
+                        .ifPresent(type -> {
+                            end.accept(type.from(), edge.from());
+                            end.accept(type.to(), edge.to());
+                        });
+            }
+        });
     }
 
     /** The tables of all types whose key is one property. */

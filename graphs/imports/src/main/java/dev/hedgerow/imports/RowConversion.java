@@ -1,8 +1,11 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.TableLayout.End;
@@ -14,13 +17,18 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -68,16 +76,23 @@ final class RowConversion {
             ends.addAll(own);
             tables.add(new TableConversion(layout, own, changed, problems, losses));
         }
+        Set<NodeType> synced = synced();
         var known = new LinkedHashMap<NodeType, LongSet>();
         targets.forEach((type, nodes) -> known.put(type, nodes.known()));
-        current.ifPresent(graph -> graph.addNodes(known));
+        current.ifPresent(graph -> graph.addNodes(known, synced));
+        synced.forEach(
+                type -> known.put(type, targets.computeIfAbsent(type, this::targets).known()));
         ends.forEach(end -> end.readLookup(layouts, current));
         tables.forEach(table -> table.index(options.repeated(), known));
         List<Supplier<RowSource>> sources = new ArrayList<>();
         for (int i = 0; i < tables.size(); i++) {
             sources.addAll(tables.get(i).write(folder.resolve(Integer.toString(i))));
         }
-        changed.map(this::writeDeletions).ifPresent(sources::add);
+        changed.ifPresent(
+                graph -> sources.add(written("changed references", graph::deleteChanged)));
+        if (!synced.isEmpty() && options.missing() == MissingNodes.CREATE) {
+            sources.add(written("kept nodes", output -> keep(synced, output)));
+        }
         Map<End, Reference> references = new LinkedHashMap<>();
         ends.forEach(end -> references.put(end.end(), end.reference()));
         return new ConvertedRows(
@@ -100,13 +115,67 @@ final class RowConversion {
                 creates);
     }
 
-    /** A batch has no operation, so these are rows of the export. */
-    private Supplier<RowSource> writeDeletions(CurrentGraph graph) {
-        String name = "changed references";
-        Path file = folder.resolveSibling("deletions.jsonl");
+    /** The types that a column can refer to, and whose other nodes the load deletes. */
+    private Set<NodeType> synced() {
+        var types = new LinkedHashSet<NodeType>();
+        for (TableLayout layout : layouts) {
+            if (options.sync()
+                    && current.isPresent()
+                    && layout.type() instanceof NodeType type
+                    && type.key().size() == 1) {
+                types.add(type);
+            }
+        }
+        return types;
+    }
+
+    /**
+     * Writes the nodes that an earlier import has created for the references of other files. They
+     * were never in these files, so a sync would delete them, and the edges of the others with
+     * them.
+     */
+    private void keep(Set<NodeType> synced, Consumer<Row> output) {
+        var written = new HashMap<NodeType, LongPredicate>();
+        for (NodeType type : synced) {
+            EndColumn.Targets nodes = Objects.requireNonNull(targets.get(type));
+            written.put(
+                    type, hash -> nodes.known().contains(hash) || nodes.created().contains(hash));
+        }
+        var replaced = new HashSet<String>();
+        for (TableLayout layout : layouts) {
+            replaced.add(layout.type().name());
+            layout.ends().forEach(end -> replaced.add(end.edge().name()));
+        }
+        current.orElseThrow()
+                .readReferenced(
+                        written,
+                        replaced,
+                        (type, key) -> {
+                            TableLayout layout =
+                                    layouts.stream()
+                                            .filter(each -> each.type().equals(type))
+                                            .findFirst()
+                                            .orElseThrow();
+                            String property = type.key().getFirst().name();
+                            problems.of(RowProblem.Kind.KEPT_NODE, layout, property, type.name())
+                                    .add(() -> key);
+                            output.accept(
+                                    new Row.NodeRow(
+                                            new SourceLocation(layout.table().name(), 0),
+                                            RowOperation.DEFAULT,
+                                            type.name(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Map.of(property, key)));
+                        });
+    }
+
+    /** Rows that come from the export, as JSONL. A batch could not have an operation. */
+    private Supplier<RowSource> written(String name, Consumer<Consumer<Row>> rows) {
+        Path file = folder.resolveSibling(name + ".jsonl");
         try (var stream = new BufferedOutputStream(ConvertedBytes.create(file));
                 var writer = new RowWriter(stream, name)) {
-            graph.deleteChanged(writer::write);
+            rows.accept(writer::write);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot write the " + name);
         }

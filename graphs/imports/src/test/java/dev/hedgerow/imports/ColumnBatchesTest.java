@@ -29,6 +29,7 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -296,5 +297,46 @@ class ColumnBatchesTest {
                                     assertThat(List.of(edge.place(), edge.from(), edge.to()))
                                             .hasToString("[knows.csv:2, [1], [2]]"));
         }
+    }
+
+    @Test
+    void longKeyIsNotRepeatedForEachReferenceWithoutLimit() throws IOException {
+        List<String> tags = IntStream.range(0, 20_000).mapToObj(i -> "t" + i).toList();
+        String post = RowWriter.json(Map.of("id", "p".repeat(900), "tag_ids", tags));
+
+        assertRepeatsTooMuch("id\n" + String.join("\n", tags), post, Optional.empty());
+    }
+
+    @Test
+    void longKeyIsNotLookedUpForEachReferenceWithoutLimit() throws IOException {
+        String post =
+                RowWriter.json(Map.of("id", "p", "tag_ids", Collections.nCopies(20_000, "a")));
+
+        assertRepeatsTooMuch("id,name\n" + "t".repeat(900) + ",a", post, Optional.of("name"));
+    }
+
+    private void assertRepeatsTooMuch(String tags, String posts, Optional<String> by)
+            throws IOException {
+        var keyed =
+                new InputFile.TableChoice(
+                        Optional.empty(), true, List.of("id"), Map.of(), Map.of());
+        List<InputFile> files =
+                List.of(
+                        input("tags.csv", tags, keyed),
+                        input(
+                                "posts.jsonl",
+                                posts,
+                                keyed.withReferences(
+                                        Map.of("tag_ids", new InputFile.TableColumn("tags", by)))));
+
+        assertThatThrownBy(() -> Proposal.of(files, ImportOptions.DEFAULT, folder))
+                .hasMessageContaining("repeat more than 16 MiB of keys");
+    }
+
+    private InputFile input(String name, String text, InputFile.TableChoice choice)
+            throws IOException {
+        String path = Files.writeString(folder.resolve(name), text).toString();
+        return InputFile.parse(path, List.of(), InputFile.Progress.NONE)
+                .with(choice, InputFile.Dialect.DEFAULT);
     }
 }

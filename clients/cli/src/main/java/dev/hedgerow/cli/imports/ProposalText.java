@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Prints a proposal: what becomes of each file, and which rows need a decision. */
@@ -70,6 +71,7 @@ final class ProposalText {
             return;
         }
         session.paragraph("The rows change: " + CellFormat.changes(preview.counts()));
+        explainDeletions(proposal, preview);
         List<History.Change> changes =
                 preview.diff().orElse(List.of()).stream().limit(CHANGES_MAX).toList();
         if (!changes.isEmpty()) {
@@ -79,6 +81,20 @@ final class ProposalText {
                 preview.counts().values().stream().mapToLong(Counts::all).sum() - changes.size();
         if (more > 0) {
             session.print("… and %s more".formatted(TextFormat.count(more)));
+        }
+    }
+
+    private void explainDeletions(TableProposal proposal, WriteResult preview) {
+        var others = new TreeMap<>(preview.counts());
+        others.values().removeIf(counts -> counts.deleted() == 0);
+        for (ProposedTable table : proposal.tables()) {
+            others.remove(table.type());
+            table.references().forEach(reference -> others.remove(reference.edge()));
+        }
+        if (!others.isEmpty()) {
+            session.print(
+                    "Nodes that the files lack are deleted with their edges, also those of "
+                            + String.join(", ", others.keySet()));
         }
     }
 
@@ -178,6 +194,11 @@ final class ProposalText {
                                             type,
                                             examples,
                                             TextFormat.plural(problem.created(), type + " node"));
+                    case KEPT_NODE ->
+                            "--sync keeps %s with only a key, such as %s, because edges from other files need them (--missing skip deletes them, with these edges)"
+                                    .formatted(
+                                            TextFormat.plural(problem.rows(), type + " node"),
+                                            examples);
                     case NO_NODE ->
                             "%s with a %s that is no known %s, such as %s; these references are left out"
                                     .formatted(rows, column, type, examples);

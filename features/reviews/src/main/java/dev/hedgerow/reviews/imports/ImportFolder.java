@@ -71,6 +71,7 @@ final class ImportFolder implements AutoCloseable {
     private Optional<Converted> proposal = Optional.empty();
     private Optional<Path> skipped = Optional.empty();
     private Optional<ImportLoad.Loaded> loaded = Optional.empty();
+    private String loadedInto = "";
     private volatile boolean ended;
     private volatile long usedAt;
 
@@ -379,11 +380,22 @@ final class ImportFolder implements AutoCloseable {
         });
     }
 
-    /** Loads the last proposal, and deletes the files. A repetition returns the first result. */
-    ImportLoad.Loaded load(Function<Converted, ImportLoad.Loaded> action) {
+    /**
+     * Loads the last proposal, and deletes the files. A repetition returns the first result.
+     *
+     * @param target describes what gets the rows, and tells a repetition from another load
+     */
+    ImportLoad.Loaded load(String target, Function<Converted, ImportLoad.Loaded> action) {
         return use(() -> {
+            if (loaded.isPresent() && !target.equals(loadedInto)) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "This import was loaded into %s already: send the files again to load them into %s"
+                                .formatted(loadedInto, target));
+            }
             if (loaded.isEmpty()) {
                 loaded = Optional.of(action.apply(proposal.orElseThrow(ImportFolder::missing)));
+                loadedInto = target;
                 proposal = Optional.empty();
                 skipped = Optional.empty();
                 files.clear();

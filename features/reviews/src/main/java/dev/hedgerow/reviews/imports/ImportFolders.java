@@ -33,7 +33,10 @@ final class ImportFolders {
 
     private static final int OWNED_MAX = 4;
 
-    /** The limit for a token whose imports are all running. */
+    /**
+     * A token whose imports are all running gets more until the node has this many. The rest is for
+     * other tokens.
+     */
     private static final int RUNNING_MAX = 16;
 
     private static final int ALL_MAX = 32;
@@ -82,7 +85,7 @@ final class ImportFolders {
                             .findFirst();
             if (own.size() >= OWNED_MAX && idle.isPresent()) {
                 replaced.add(folders.remove(idle.get()));
-            } else if (own.size() >= RUNNING_MAX || folders.size() >= ALL_MAX) {
+            } else if (folders.size() >= (own.size() >= OWNED_MAX ? RUNNING_MAX : ALL_MAX)) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
                         "The node has %d imports already: try again later"

@@ -67,37 +67,41 @@ final class ImportLoad {
 
     /** Creates the graph with the rows. */
     public Loaded create() {
-        return folder.load(proposal -> {
-            GraphResource.Summary created =
-                    core.catalog()
-                            .create(
-                                    principal,
-                                    request.graph(),
-                                    Schemas.print(proposal.schema()),
-                                    request.graph(),
-                                    Requirements.NONE,
-                                    Optional.empty());
-            try {
-                return core.branches()
-                        .asImport(
-                                principal,
-                                request.graph(),
-                                Branch.MAIN,
-                                progress ->
-                                        new Loaded(
-                                                load(proposal, Branch.MAIN, progress),
-                                                Optional.empty()));
-            } catch (RuntimeException | Error e) {
-                core.catalog().discard(principal, created);
-                throw e;
-            }
-        });
+        return folder.load(
+                "the new graph " + request.graph(),
+                proposal -> {
+                    GraphResource.Summary created =
+                            core.catalog()
+                                    .create(
+                                            principal,
+                                            request.graph(),
+                                            Schemas.print(proposal.schema()),
+                                            request.graph(),
+                                            Requirements.NONE,
+                                            Optional.empty());
+                    try {
+                        return core.branches()
+                                .asImport(
+                                        principal,
+                                        request.graph(),
+                                        Branch.MAIN,
+                                        progress ->
+                                                new Loaded(
+                                                        load(proposal, Branch.MAIN, progress),
+                                                        Optional.empty()));
+                    } catch (RuntimeException | Error e) {
+                        core.catalog().discard(principal, created);
+                        throw e;
+                    }
+                });
     }
 
     /** Commits the rows to a branch that exists. */
     public Loaded commit() {
-        return folder.load(proposal ->
-                new Loaded(load(proposal, request.branch(), _ -> {}), Optional.empty()));
+        return folder.load(
+                request.graph() + "@" + request.branch(),
+                proposal ->
+                        new Loaded(load(proposal, request.branch(), _ -> {}), Optional.empty()));
     }
 
     /** What {@link #commit} would change. */
@@ -108,21 +112,23 @@ final class ImportLoad {
 
     /** Writes the rows to a new branch of the graph, and asks for its merge into main. */
     public Loaded update() {
-        return folder.load(proposal -> {
-            String branch = request.branch();
-            core.branches().create(principal, request.graph(), branch, ViewAddress.MAIN);
-            try {
-                return core.branches()
-                        .asImport(
-                                principal,
-                                request.graph(),
-                                branch,
-                                progress -> propose(proposal, branch, progress));
-            } catch (RuntimeException | Error e) {
-                delete(branch);
-                throw e;
-            }
-        });
+        return folder.load(
+                "a new branch of " + request.graph(),
+                proposal -> {
+                    String branch = request.branch();
+                    core.branches().create(principal, request.graph(), branch, ViewAddress.MAIN);
+                    try {
+                        return core.branches()
+                                .asImport(
+                                        principal,
+                                        request.graph(),
+                                        branch,
+                                        progress -> propose(proposal, branch, progress));
+                    } catch (RuntimeException | Error e) {
+                        delete(branch);
+                        throw e;
+                    }
+                });
     }
 
     private Loaded propose(ImportFolder.Converted proposal, String branch, LongConsumer progress) {

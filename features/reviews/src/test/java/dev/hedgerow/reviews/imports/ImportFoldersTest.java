@@ -79,4 +79,22 @@ class ImportFoldersTest {
             assertThat(folders.find("parallel", "0")).isNotNull();
         });
     }
+
+    @Test
+    void twoTokensCannotHoldAllImports() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var folders = new ImportFolders(root, world.outside());
+            for (int i = 0; i < 16; i++) {
+                var _ = folders.open("first", "" + i, () -> true);
+            }
+            for (int i = 0; i < 4; i++) {
+                var _ = folders.open("second", "" + i, () -> true);
+            }
+
+            assertThatThrownBy(() -> folders.open("second", "4", () -> true))
+                    .hasMessageContaining("try again later");
+            assertThat(folders.open("third", "0", () -> true)).isNotNull();
+        });
+    }
 }

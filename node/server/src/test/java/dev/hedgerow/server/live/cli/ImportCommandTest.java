@@ -1,6 +1,7 @@
 package dev.hedgerow.server.live.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Operation;
@@ -171,18 +172,7 @@ class ImportCommandTest {
                 LiveServer.JSON.readValue(
                         "{\"sent\": 1, \"files\": {\"0\": {\"skipBadRows\": true}}}",
                         Import.ImportChoices.class);
-        var silent =
-                new GraphImport.Listener() {
-                    @Override
-                    public void sent(long bytes, long total) {}
-
-                    @Override
-                    public void proposing(Operation.Progress progress) {}
-
-                    @Override
-                    public void working(Operation.Progress progress) {}
-                };
-        try (GraphImport upload = client.beginImport("lost", List.of(boats), silent)) {
+        try (GraphImport upload = client.beginImport("lost", List.of(boats), new Silent())) {
             var _ = upload.propose(choices, Object.class);
             try (InputStream skipped = upload.skipped()) {
                 assertThat(new String(skipped.readAllBytes(), StandardCharsets.UTF_8))
@@ -203,5 +193,99 @@ class ImportCommandTest {
 
             assertThat(written.counts()).containsOnlyKeys("Boat");
         }
+    }
+
+    private static final class Silent implements GraphImport.Listener {
+        @Override
+        public void sent(long bytes, long total) {}
+
+        @Override
+        public void proposing(Operation.Progress progress) {}
+
+        @Override
+        public void working(Operation.Progress progress) {}
+    }
+
+    /** An import of the file with a proposal. */
+    private static GraphImport proposed(String id, Path file) {
+        var client =
+                HedgerowClient.connect(new Address(URI.create(url()), Optional.of(server.token())));
+        GraphImport upload =
+                client.beginImport(
+                        id,
+                        List.of(new GraphImport.Upload(file, id + ".csv", Optional.empty())),
+                        new Silent());
+        var _ =
+                upload.propose(
+                        LiveServer.JSON.readValue("{}", Import.ImportChoices.class), Object.class);
+        return upload;
+    }
+
+    private static Import.LoadImport creation(String graph) {
+        return new Import.LoadImport(
+                graph, Optional.of(true), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    @Test
+    void onlyTheSameLoadGetsTheFirstResultAgain() throws IOException {
+        try (GraphImport upload = proposed("piers", file("piers.csv", "id,name\n1,North\n"))) {
+            WriteResult first = upload.load(creation("piers"));
+
+            assertThat(upload.load(creation("piers"))).isEqualTo(first);
+            assertThatThrownBy(() -> upload.load(creation("docks")))
+                    .hasMessageContaining("was loaded into the new graph piers");
+        }
+    }
+
+    @Test
+    void fileThatHasChangedSinceTheProposalIsNotLoaded() throws IOException {
+        try (GraphImport upload = proposed("buoys", file("buoys.csv", "id,name\n1,Red\n"))) {
+            server.delete("/v1/imports/buoys");
+            var _ = file("buoys.csv", "id,name\n2,Red\n");
+
+            assertThatThrownBy(() -> upload.load(creation("buoys")))
+                    .hasMessageContaining("buoys.csv has changed since the proposal");
+            assertThat(server.get("/v1/graphs/buoys").code()).isEqualTo("graph_not_found");
+        }
+    }
+
+    @Test
+    void syncKeepsTheNodesThatWereCreatedForReferences() throws IOException {
+        server.post(
+                "/v1/graphs",
+                Map.of(
+                        "name",
+                        "synced",
+                        "schema",
+                        "node Customer { customer_id: String @key  name: String? }"));
+        String customers =
+                file("sync/customers.csv", "customer_id,name\nC1,Ann\nC2,Bob\n").toString();
+        String orders =
+                file("sync/orders.csv", "order_id,customer_id\n1,C1\n2,C2\n3,C9\n").toString();
+        try {
+            assertThat(run("import", "synced", customers, orders, "--yes"))
+                    .as(this::output)
+                    .isZero();
+        } finally {
+            Files.deleteIfExists(Path.of("synced.pg"));
+        }
+
+        out.reset();
+        var _ = run("import", "synced", customers, orders, "--sync");
+        assertThat(output()).contains("nothing changes");
+
+        out.reset();
+        var _ = file("sync/customers.csv", "customer_id,name\nC1,Ann\n");
+        var _ = run("import", "synced", customers, "--sync");
+        assertThat(output())
+                .contains(
+                        "1 Customer deleted",
+                        "1 HasCustomer deleted",
+                        "keeps 1 Customer node with only a key, such as C9",
+                        "with their edges, also those of HasCustomer");
+
+        out.reset();
+        var _ = run("import", "synced", customers, "--sync", "--missing", "skip");
+        assertThat(output()).contains("2 Customer deleted", "2 HasCustomer deleted");
     }
 }
