@@ -496,7 +496,10 @@ public final class Queries {
         return versions.statistics();
     }
 
-    /** Removes the release and the cached versions of a deleted branch. */
+    /** Lets the target of a merge share the version of the merged branch, if both are equal now. */
+public void merged(Graph graph, String target, MergeOutcome.Merged merge) { versions.adopt(graph, target, merge); }
+
+/** Removes the release and the cached versions of a deleted branch. */
     public void drop(GraphId graph, String branch) {
         releases.drop(graph, branch);
         versions.drop(graph, branch);

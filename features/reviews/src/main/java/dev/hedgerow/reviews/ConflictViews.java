@@ -77,7 +77,7 @@ final class ConflictViews {
     static WriteResult written(Graph open, String into, MergeOutcome outcome) {
         String graph = open.entry().name();
         return switch (outcome) {
-            case MergeOutcome.Merged(CommitTimestamp commit, Counts counts, boolean replayed) ->
+            case MergeOutcome.Merged(CommitTimestamp commit, Counts counts, boolean replayed, _) ->
                     written(graph, into, commit, counts, replayed).with(steps(open, into, commit));
             case MergeOutcome.UpToDate(CommitTimestamp head) ->
                     written(graph, into, head, Counts.NONE, false);

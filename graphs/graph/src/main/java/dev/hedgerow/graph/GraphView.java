@@ -89,7 +89,11 @@ public final class GraphView implements AutoCloseable {
         return lineage;
     }
 
-    /** Opens the state at which the branch of {@link #commit} was forked. It must not be main. */
+    /** Whether {@link #commit} is the branch's first one after an earlier head of it. */
+public boolean follows(CommitTimestamp head) { Layer own = branchOverlay.layers().getFirst();
+return !own.reader().appended(own.space().commit(head), head, own.space().commit(commit())).iterator().hasNext(); }
+
+/** Opens the state at which the branch of {@link #commit} was forked. It must not be main. */
     public GraphView forkPoint() {
         CommitTimestamp fork = lineage().segments().get(1).upTo();
         return of(context, BranchSnapshot.open(context, open.branch(), fork));

@@ -234,7 +234,7 @@ class MergeTest {
             var first = (Merged) test.graph.merge(request);
 
             assertThat(test.graph.merge(request))
-                    .isEqualTo(new Merged(first.commit(), first.counts(), true));
+                    .isEqualTo(new Merged(first.commit(), first.counts(), true, Optional.empty()));
         }
     }
 

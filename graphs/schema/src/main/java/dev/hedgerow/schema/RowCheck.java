@@ -269,9 +269,8 @@ public final class RowCheck {
                 + switch (value) {
                     case null -> 0;
                     case String text -> 4L * text.length();
-                    case Long _ -> 0;
-                    case OpenValues.ByName properties ->
-                            sizeMax(properties.names()) + sizeMax(properties.values());
+                    case Long _, UUID _ -> 0;
+                    case OpenValues.ByName properties -> { long bytes = 0; for (int i = 0; i < properties.size(); i++) { bytes += 4L * properties.name(i).length() + sizeMax(properties.value(i)); } yield bytes; }
                     case Json json -> 4L * json.text().length();
                     case Blob blob -> 2L * blob.bytes().length;
                     case Vector vector -> 2L * Float.BYTES * vector.components().length;

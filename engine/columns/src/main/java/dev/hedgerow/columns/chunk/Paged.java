@@ -130,10 +130,10 @@ public final class Paged<T> {
 
     /** Visits the list. Chunks that were read from a file count in the {@link ChunkCache}. */
     public void measure(Footprint.Visitor visitor, Footprint<T> chunks) {
-        visitor.visit(pages, new Root(new Page<>(chunks)));
+        visitor.visit(pages, new Root(new Page(new Entry<>(chunks))));
     }
 
-    private record Root(Page<?> page) implements Footprint<@Nullable Object[][]> {
+    private record Root(Page page) implements Footprint<@Nullable Object[][]> {
         @Override
         public long bytes(@Nullable Object[][] root) {
             return 40 + (long) REFERENCE_BYTES * root.length;
@@ -147,24 +147,17 @@ public final class Paged<T> {
         }
     }
 
-    private record Page<T>(Footprint<T> chunks) implements Footprint<@Nullable Object[]> {
-        @Override
-        public long bytes(@Nullable Object[] page) {
-            return 16 + (long) REFERENCE_BYTES * page.length;
-        }
+private record Page(Entry<?> entries) implements Footprint<@Nullable Object[]> {
+@Override public long bytes(@Nullable Object[] page) { return 16 + (long) REFERENCE_BYTES * page.length; }
 
-        @Override
-        @SuppressWarnings("unchecked")
-        public void children(@Nullable Object[] page, Visitor visitor) {
-            for (Object entry : page) {
-                if (entry instanceof CachedChunk<?> cached) {
-                    visitor.<CachedChunk<?>>visit(cached, CachedChunk::residentBytes);
-                } else if (entry != null) {
-                    visitor.visit((T) entry, chunks);
-                }
-            }
-        }
-    }
+@Override public void children(@Nullable Object[] page, Visitor visitor) { for (Object entry : page) { if (entry != null) { visitor.visit(entry, entries); } } } }
+
+/** A chunk in memory or in a file. Asking which is a cache miss, which the ledger saves for the chunks that it knows. */
+@SuppressWarnings("unchecked")
+private record Entry<T>(Footprint<T> chunks) implements Footprint<Object> {
+@Override public long bytes(Object entry) { return entry instanceof CachedChunk<?> cached ? cached.residentBytes() : chunks.bytes((T) entry); }
+
+@Override public void children(Object entry, Visitor visitor) { if (!(entry instanceof CachedChunk<?>)) { chunks.children((T) entry, visitor); } } }
 
     /** Collects changes. Used by one thread. */
     public static final class Editor<T> {

@@ -426,7 +426,8 @@ public final class Loader {
     private WriteOutcome commit(Input input) {
         TypedRows typed = input.typing.rows();
         var refs = new HashSet<Ref>();
-        if (!typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
+        // A statement has one change for each entity.
+if (input.statement.isEmpty() && !typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
             return trial(input);
         }
         WriteOutcome outcome = committer.commit(input.commit(), deletionsFirst(typed));

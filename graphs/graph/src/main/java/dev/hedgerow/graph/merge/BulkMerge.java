@@ -118,7 +118,7 @@ final class BulkMerge {
             }
             load.finish();
             return MergeCommit.run(
-                    graphContext, request, digest, tx -> publish(tx, sides, request, load, result));
+                    graphContext, request, digest, tx -> new MergeCommit.Result(publish(tx, sides, request, load, result), Optional.empty()));
         } catch (MergeCommit.MergeAborted mergeAborted) {
             return mergeAborted.outcome();
         }

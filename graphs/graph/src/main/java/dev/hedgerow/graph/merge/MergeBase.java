@@ -115,7 +115,10 @@ public final class MergeBase {
             return !(this instanceof Single);
         }
 
-        /** The state of one branch. */
+        /** Whether it is the state after a commit. */
+default boolean isAt(CommitTimestamp commit) { return this instanceof Single(BranchOverlay layers) && layers.head().equals(commit); }
+
+/** The state of one branch. */
         static State of(BranchOverlay layers) {
             return new Single(layers);
         }

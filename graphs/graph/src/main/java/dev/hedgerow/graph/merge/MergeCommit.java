@@ -40,33 +40,31 @@ final class MergeCommit {
         }
     }
 
-    /** Runs the transaction that creates the merge commit. */
+    /** What the transaction has written. */
+record Result(Counts counts, Optional<MergeOutcome.FastForward> fastForward) {}
+
+/** Runs the transaction that creates the merge commit. */
     static MergeOutcome run(
             GraphContext graphContext,
             MergeRequest request,
             byte[] digest,
-            Function<Transaction, Counts> transaction) {
+            Function<Transaction, Result> transaction) {
         var options =
                 graphContext
                         .options(request.idempotencyKey())
                         .withTimeout(TransactionOptions.TIMEOUT_MAX);
-        Function<Transaction, Counts> withReceipt =
-                tx -> {
-                    Counts counts = transaction.apply(tx);
+        Function<Transaction, Result> withReceipt = tx -> { Result result = transaction.apply(tx);
                     request.inCommit().accept(tx);
                     tx.setIdempotentResult(
-                            new IdempotencyRecord(digest, counts, Optional.empty()).encode());
-                    return counts;
+                            new IdempotencyRecord(digest, result.counts(), Optional.empty()).encode()); return result;
                 };
         try {
             return switch (graphContext.store().transact(options, withReceipt)) {
-                case Outcome.Committed<Counts>(Counts counts, CommitTimestamp commitTimestamp) ->
-                        new MergeOutcome.Merged(commitTimestamp, counts, false);
-                case Outcome.Replayed<Counts>(byte[] receipt, CommitTimestamp commitTimestamp) ->
+                case Outcome.Committed<Result>(Result result, CommitTimestamp commitTimestamp) -> new MergeOutcome.Merged(commitTimestamp, result.counts(), false, result.fastForward());
+                case Outcome.Replayed<Result>(byte[] receipt, CommitTimestamp commitTimestamp) ->
                         new MergeOutcome.Merged(
                                 commitTimestamp,
-                                IdempotencyRecord.decode(receipt, digest).counts(),
-                                true);
+                                IdempotencyRecord.decode(receipt, digest).counts(), true, Optional.empty());
             };
         } catch (MergeAborted mergeAborted) {
             return mergeAborted.outcome();

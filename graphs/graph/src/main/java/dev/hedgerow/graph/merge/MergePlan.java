@@ -43,7 +43,10 @@ public final class MergePlan {
     /** The rows that the two branches have in different versions. */
     private final List<StagedEntity> differing = new ArrayList<>();
 
-    private long room;
+    /** The rows of the other branch, if the target has not moved since the base. */
+private final Map<Ref, @Nullable Map<Integer, Object>> offered = new HashMap<>();
+
+private long room;
 
     MergePlan(
             MergeSides sides,
@@ -73,9 +76,10 @@ public final class MergePlan {
     }
 
     /**
-     * @throws TooLarge before much was read
-     */
-    void apply(Set<Ref> changed) {
+ * @param isUnmoved whether the target is the base, so that its rows need not be read twice
+ * @throws TooLarge before much was read
+ */
+void apply(Set<Ref> changed, boolean isUnmoved) {
         if (schemas.readsWholeTypes()) {
             throw new TooLarge();
         }
@@ -92,12 +96,9 @@ public final class MergePlan {
             if (!Objects.equals(entry.before(), their)) {
                 differing.add(entry);
             }
-            var row =
-                    sides.versions(
-                            ref,
-                            base.read(branchOverlay -> read(branchOverlay, ref)),
-                            entry.before(),
-                            their);
+            if (isUnmoved) { offered.put(ref, their); }
+Map<Integer, Object> before = isUnmoved ? entry.before() : base.read(branchOverlay -> read(branchOverlay, ref));
+var row = sides.versions(ref, before, entry.before(), their);
             versions.put(ref, row);
             changeSet.set(entry, threeWayMerge.merge(row));
         }
@@ -131,7 +132,10 @@ public final class MergePlan {
         return differing.stream().anyMatch(entry -> !entry.isChanged());
     }
 
-    private void keep(EdgeRef edge, Map<Integer, Object> values) {
+    /** Whether a target that has not moved gets exactly the rows of the other branch. */
+boolean takesAll() { return changeSet.all().stream().allMatch(entry -> Objects.equals(entry.after(), offered.getOrDefault(entry.ref(), entry.before()))); }
+
+private void keep(EdgeRef edge, Map<Integer, Object> values) {
         take(Sizes.of(edge.tuple()) + rowMapper.encode(edge, values).length);
         changeSet.set(ours.take(edge, LoadedRow.MERGE_PLACE), values);
     }

@@ -196,7 +196,7 @@ public final class Merger {
         }
     }
 
-    private Counts merge(Transaction tx, MergeRequest request) {
+    private MergeCommit.Result merge(Transaction tx, MergeRequest request) {
         var attempt =
                 new Attempt(
                         tx,
@@ -219,7 +219,7 @@ public final class Merger {
                     new MergeOutcome.Rejected(
                             attempt.violations.first(), attempt.violations.total()));
         }
-        return attempt.write();
+        return new MergeCommit.Result(attempt.write(), attempt.fastForward);
     }
 
     /** The target branch as a transaction reads it. */
@@ -264,12 +264,11 @@ public final class Merger {
         private final ChangeSetReader reader;
         private final ThreeWayMerge threeWayMerge;
         private final KeptEdges keptEdges;
-        private boolean keepsRows;
+        private final boolean isWholeBranch; private boolean keepsRows; private Optional<MergeOutcome.FastForward> fastForward = Optional.empty();
         private final Violations violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
 
         Attempt(Transaction tx, MergeRequest request, MergePreview.Page listing, Target target) {
-            this.tx = tx;
-            into = target.branch();
+            this.tx = tx; isWholeBranch = request.source() == MergeRequest.Source.BRANCH && request.part().isEmpty(); into = target.branch();
             ours = target.rows();
             oursAt = target.at();
             source =
@@ -300,7 +299,11 @@ public final class Merger {
             Set<Ref> changed = changedKeys(source::eachChanged);
             long bytesMax = graphContext.loads().transactionBytes();
             var plan = new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax);
-            plan.apply(changed);
+            // A read of the head through the transaction would conflict with every writer.
+CommitTimestamp head = BranchOverlay.snapshot(graphContext.id(), into, tx).head();
+boolean isUnmoved = isWholeBranch && oursAt.equals(tx.stamp()) && rowMapper.schema().version() == into.schemaVersion() && source.base().isAt(head);
+plan.apply(changed, isUnmoved);
+if (isUnmoved && plan.takesAll()) { fastForward = Optional.of(new MergeOutcome.FastForward(head, source.commit())); }
             keepsRows = plan.keepsRows();
             sides.findDroppedWrites(threeWayMerge.conflicts(), graphContext.loads());
             return changed;

@@ -134,7 +134,7 @@ public final class Reversion {
 
     private static WriteOutcome outcome(MergeOutcome outcome) {
         return switch (outcome) {
-            case MergeOutcome.Merged(var commit, var counts, boolean replayed) ->
+            case MergeOutcome.Merged(var commit, var counts, boolean replayed, _) ->
                     new WriteOutcome.Committed(commit, counts, replayed);
             case MergeOutcome.UpToDate(var head) ->
                     new WriteOutcome.Committed(head, Counts.NONE, false);

@@ -537,7 +537,10 @@ public final class RowValidator {
         @Override
         public @Nullable Map<Integer, Object> onto(
                 @Nullable Map<Integer, Object> stored, Violations violations) {
-            if (op == RowOperation.INSERT || op == RowOperation.UPSERT) {
+// A statement's row of an open graph is complete, and has neither defaults nor computed vectors.
+Change change = computed.orElse(null);
+if (change != null && OpenRow.isOpen(check.type()) && Objects.equals(stored, change.oldValues().orElse(null))) { return change.newValues().orElseThrow(); }
+if (op == RowOperation.INSERT || op == RowOperation.UPSERT) {
                 return TypedRow.over(Map.of(), given);
             }
             return stored == null

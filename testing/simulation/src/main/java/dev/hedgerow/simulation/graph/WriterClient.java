@@ -201,7 +201,7 @@ final class WriterClient {
                         request.actor(),
                         request.key());
         switch (session.graph().merge(asked)) {
-            case MergeOutcome.Merged(CommitTimestamp commit, _, _) ->
+            case MergeOutcome.Merged(CommitTimestamp commit, _, _, _) ->
                     clientHistory.done(request, merge.into(), commit, true);
             case MergeOutcome.UpToDate _ ->
                     refused(request, ReferenceSemantics.Result.UpToDate.class, session);
