@@ -7,9 +7,11 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
@@ -38,8 +40,19 @@ final class EmbeddedNode implements AutoCloseable {
      * @param graphBytes memory for graphs
      */
     EmbeddedNode(Path folder, long graphBytes) {
+        this(Stores.open(folder.resolve("store"), Environment.system()), folder, graphBytes);
+    }
+
+    /**
+     * @param store is closed with the node
+     */
+    EmbeddedNode(Store store, Path folder) {
+        this(store, folder, GRAPH_BYTES);
+    }
+
+    private EmbeddedNode(Store store, Path folder, long graphBytes) {
         Environment environment = Environment.system();
-        store = Stores.open(folder.resolve("store"), environment);
+        this.store = store;
         graphs = new Graphs(store, environment);
         int processors = Runtime.getRuntime().availableProcessors();
         queries =
@@ -80,6 +93,19 @@ final class EmbeddedNode implements AutoCloseable {
                 new QueryRequest(
                         cypher, parameters, Optional.empty(), QueryRequest.Limits.INTERACTIVE);
         return queries.run(graph, ViewAddress.MAIN, request);
+    }
+
+    /** Commits a statement on main. */
+    void write(Graph graph, String cypher, Map<String, @Nullable Object> parameters) {
+        var request =
+                new QueryRequest(
+                        cypher, parameters, Optional.empty(), QueryRequest.Limits.INTERACTIVE);
+        try (var transaction =
+                queries.begin(graph, ViewAddress.MAIN, GraphTransaction.Options.of(request))) {
+            var _ =
+                    transaction.answer(
+                            request, _ -> new WriteAccess.Author("bench", "", Optional.empty()));
+        }
     }
 
     @Override

@@ -71,6 +71,7 @@ public final class Main {
                         new FailoverBench(),
                         new GraphBench(),
                         new CypherBench(),
+                        new FloorBench(),
                         new LargeGraphBench(),
                         new LdbcBench(option(args, "--ldbc=").map(Path::of)),
                         new LadybugBench(
