@@ -1,6 +1,7 @@
 package dev.hedgerow.bench;
 
 import com.sun.management.ThreadMXBean;
+import dev.hedgerow.bench.cluster.CompilerTime;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -22,11 +23,11 @@ import java.util.stream.LongStream;
 
 /**
  * Compares Cypher writes with their floor: a second store gets the same keys and values in the same
- * commits, without a graph. The times are those of the best round, in which the JIT compiler rests.
+ * commits, without a graph. The times are those of the best round, without the JIT compiler.
  */
 final class FloorBench implements Benchmark {
-    private static final int ITEMS = 10_000;
-    private static final int ROUNDS = 6;
+    private static final int ITEMS = 5_000;
+    private static final int ROUNDS = 5;
     private static final String SCHEMA =
             "open\nnode Item { id: Any? @index }\nnode Text { id: Any? @index }\n";
     private static final String CREATE =
@@ -60,8 +61,8 @@ final class FloorBench implements Benchmark {
             var random = new Random(1);
             for (Workload each :
                     List.of(
-                            new Workload("one row", "Item", 1, 3_000),
-                            new Workload("500 rows", "Item", 500, 60),
+                            new Workload("one row", "Item", 1, 2_000),
+                            new Workload("500 rows", "Item", 500, 50),
                             new Workload("200 rows with a vector", "Text", 200, 30))) {
                 String cypher = UPDATE.formatted(each.label());
                 Runnable statement =
@@ -147,14 +148,18 @@ final class FloorBench implements Benchmark {
     /** What one commit costs the whole process, on average. */
     private record Cost(double micros, double sequencer, double allocated) {
         static Cost of(int commits, Runnable commit) {
+            long pid = ProcessHandle.current().pid();
+            var compilers = CompilerTime.of(pid);
             long process = Memory.processorNanos();
             long sequencer = sequencerNanos();
             long allocated = THREADS.getTotalThreadAllocatedBytes();
             for (int i = 0; i < commits; i++) {
                 commit.run();
             }
+            long nanos =
+                    Memory.processorNanos() - process - CompilerTime.of(pid).nanosSince(compilers);
             return new Cost(
-                    (Memory.processorNanos() - process) / 1e3 / commits,
+                    nanos / 1e3 / commits,
                     (sequencerNanos() - sequencer) / 1e3 / commits,
                     (double) (THREADS.getTotalThreadAllocatedBytes() - allocated) / commits);
         }

@@ -10,16 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The processor time of the JIT compilers of some nodes, from Linux's {@code /proc}.
+ * The processor time of the JIT compilers of some processes, from Linux's {@code /proc}.
  *
  * @param nanos by the folder of each thread
  */
-record CompilerTime(Map<Path, Long> nanos) {
+public record CompilerTime(Map<Path, Long> nanos) {
     static CompilerTime of(List<PackagedNode> nodes) {
+        return of(nodes.stream().mapToLong(PackagedNode::pid).toArray());
+    }
+
+    public static CompilerTime of(long... processes) {
         var nanos = new HashMap<Path, Long>();
-        for (PackagedNode node : nodes) {
-            try (var threads =
-                    Files.newDirectoryStream(Path.of("/proc/%d/task".formatted(node.pid())))) {
+        for (long pid : processes) {
+            try (var threads = Files.newDirectoryStream(Path.of("/proc/%d/task".formatted(pid)))) {
                 threads.forEach(thread -> add(thread, nanos));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -39,7 +42,7 @@ record CompilerTime(Map<Path, Long> nanos) {
         }
     }
 
-    long nanosSince(CompilerTime earlier) {
+    public long nanosSince(CompilerTime earlier) {
         return nanos.entrySet().stream()
                 .mapToLong(thread ->
                         thread.getValue() - earlier.nanos.getOrDefault(thread.getKey(), 0L))
