@@ -54,6 +54,17 @@ public interface Reader {
         return () -> new Pages(this, range);
     }
 
+    /**
+     * The {@linkplain #stream entries} of a log after one of its keys, up to a bound. The last
+     * commits need no access to the storage.
+     *
+     * @param written a timestamp up to which no key after {@code last} was written; the commit of
+     *     that key, if it exists
+     */
+    default Iterable<Entry> appended(Key last, CommitTimestamp written, Key to) {
+        return stream(new KeyRange(last.successor(), to));
+    }
+
     /** Yields the carrier: virtual threads are not preempted, so long scans would occupy all. */
     @SuppressWarnings("ThreadPriorityCheck")
     static void yieldBetweenPages() {

@@ -406,6 +406,11 @@ final class ReplicaStore implements Store {
         }
 
         @Override
+        public Iterable<Entry> appended(Key last, CommitTimestamp written, Key to) {
+            return reader.appended(last, written, to);
+        }
+
+        @Override
         public List<KeyRange> split(KeyRange range, long bytesMin) {
             return reader.split(range, bytesMin);
         }

@@ -18,7 +18,8 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
      *
      * @param storage outside the heap, for cached blocks and recent writes; at least {@link
      *     #STORAGE_MIN}
-     * @param recent in the heap, approximately, for recently read rows; 0 disables this cache
+     * @param recent in the heap, approximately, for recently read rows, and a sixteenth more for
+     *     the last writes; 0 disables both caches
      */
     public record Memory(long storage, long recent) {
         public static final long STORAGE_MIN = 16L << 20;

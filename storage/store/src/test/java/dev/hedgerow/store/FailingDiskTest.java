@@ -144,7 +144,8 @@ final class FailingDiskTest {
 
     @Test
     void K14_readThatFailsItsChecksumStopsTheStore() {
-        try (var store = Stores.open(disk.attach(), environment)) {
+        var uncached = StoreOptions.DEFAULT.withRecentBytes(0);
+        try (var store = Stores.open(disk.attach(), environment, uncached)) {
             write(store, "before");
             disk.rotten(true);
             assertFails(Failure.CORRUPT, () -> has(store, "before"));

@@ -13,7 +13,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.ArrayList;
@@ -118,11 +118,8 @@ public final class CommitPath {
         for (Lineage.Segment segment : side.segments().reversed()) {
             if (segment.upTo().isAfter(after)) {
                 var space = new BranchKeys(context.id(), segment.branch());
-                KeyRange log =
-                        space.log()
-                                .after(space.commit(after))
-                                .before(space.commit(segment.upTo().next()));
-                for (Entry entry : reader.stream(log)) {
+                Key end = space.commit(segment.upTo().next());
+                for (Entry entry : reader.appended(space.commit(after), after, end)) {
                     if (!visitor.visit(reader, space, entry)) {
                         return false;
                     }

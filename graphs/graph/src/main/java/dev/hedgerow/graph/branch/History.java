@@ -17,6 +17,7 @@ import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
@@ -238,8 +239,7 @@ public final class History {
     public static boolean eachChangedSince(
             BranchOverlay branchOverlay, CommitTimestamp after, Predicate<Ref> more) {
         for (Layer layer : branchOverlay.layers().reversed()) {
-            KeyRange range = layer.space().log().after(layer.space().commit(after));
-            if (!eachChanged(layer.reader(), layer.space(), range, more)) {
+            if (!eachChanged(layer, after, layer.space().log().to(), more)) {
                 return false;
             }
         }
@@ -254,17 +254,14 @@ public final class History {
      */
     public static boolean eachChangedBetween(
             Layer branch, CommitTimestamp after, CommitTimestamp upTo, Predicate<Ref> more) {
-        BranchKeys space = branch.space();
-        KeyRange range =
-                space.log()
-                        .after(space.commit(after))
-                        .before(space.commit(new CommitTimestamp(upTo.value() + 1)));
-        return eachChanged(branch.reader(), space, range, more);
+        return eachChanged(branch, after, branch.space().commit(upTo.next()), more);
     }
 
     private static boolean eachChanged(
-            Reader reader, BranchKeys space, KeyRange log, Predicate<Ref> more) {
-        for (Entry entry : reader.stream(log)) {
+            Layer layer, CommitTimestamp after, Key end, Predicate<Ref> more) {
+        Reader reader = layer.reader();
+        BranchKeys space = layer.space();
+        for (Entry entry : reader.appended(space.commit(after), after, end)) {
             boolean requested =
                     CommitCodec.changed(reader, space, entry, change -> more.test(change.ref()));
             if (!requested) {

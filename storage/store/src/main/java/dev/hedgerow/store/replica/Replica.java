@@ -27,6 +27,7 @@ import dev.hedgerow.store.version.Scopes;
 import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.TombstoneRangeCache;
 import dev.hedgerow.store.version.VersionEdit;
+import dev.hedgerow.store.version.WriteTail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,12 @@ import java.util.concurrent.locks.ReentrantLock;
  * makes the entry visible. One thread at a time applies entries; any thread reads.
  */
 public final class Replica implements AutoCloseable {
+    /** The tail of writes has this fraction of the size of the row cache. */
+    private static final int ROWS_PER_TAIL = 16;
+
     private final Storage storage;
     private final RowCache rows;
+    private final WriteTail tail;
     private final TombstoneRangeCache tombstoneRanges;
     private final BulkLoadRegistry loads = new BulkLoadRegistry();
     private final Horizon horizon = new Horizon();
@@ -68,10 +73,13 @@ public final class Replica implements AutoCloseable {
                         clock);
         CommitTimestamp newest = state().newest();
         rows = new RowCache(newest, rowBytes);
+        tail = new WriteTail(newest, rowBytes / ROWS_PER_TAIL);
         tombstoneRanges = new TombstoneRangeCache(storage, newest);
         watches = new WatchRegistry(clock);
         watches.committingAnything(newest);
-        readers = new StoreReaders(storage, rows, tombstoneRanges, loads, horizon, this::visible);
+        readers =
+                new StoreReaders(
+                        storage, rows, tail, tombstoneRanges, loads, horizon, this::visible);
         load();
         if (!state().hasOneGroup()) {
             RangeCatalog catalog = storedCatalog();
@@ -216,14 +224,21 @@ public final class Replica implements AutoCloseable {
         signalled.addAll(loaded);
         Scopes.announce(changes, horizon);
         if (loaded.isEmpty()) {
+            tail.add(changes);
             rows.onCommit(changes);
         } else {
-            rows.invalidateAll(stamp);
+            invalidateCaches(stamp);
         }
         watches.onCommit(changes, loaded, stamp);
         publish(group, entry, added);
         visible.run();
         watches.committed(changes, signalled);
+    }
+
+    private void invalidateCaches(CommitTimestamp upTo) {
+        // first, because readers fill the row cache from it
+        tail.forget(upTo);
+        rows.invalidateAll(upTo);
     }
 
     private void store(Batch batch, List<Versioned> changes) {
@@ -246,6 +261,8 @@ public final class Replica implements AutoCloseable {
     /** Writes a batch of garbage collection. */
     public void deleteGarbage(Batch garbage) {
         versions.collect(garbage);
+        // discarded versions can be recent ones
+        tail.forget(CommitTimestamp.ZERO);
     }
 
     /** The first position of the group that the changes create, if they do. */
@@ -325,7 +342,7 @@ public final class Replica implements AutoCloseable {
         Position stored = StoredPosition.newest(storage::read, RaftGroups.SYSTEM).entry();
         if (stored.index() > applied(RaftGroups.SYSTEM).index()) {
             load();
-            rows.invalidateAll(stored.stamp());
+            invalidateCaches(stored.stamp());
             watches.committingAnything(stored.stamp());
             progress.update(now -> now.with(RaftGroups.SYSTEM, GroupState.at(stored)));
             watches.signalAll();

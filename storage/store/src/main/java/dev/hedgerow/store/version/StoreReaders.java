@@ -27,16 +27,17 @@ public final class StoreReaders {
     public StoreReaders(
             Storage storage,
             RowCache recent,
+            WriteTail tail,
             TombstoneRangeCache tombstoneRanges,
             BulkLoadRegistry bulkLoadRegistry,
             Horizon horizon,
             Supplier<CommitTimestamp> visible) {
         anywhere =
                 new VersionedReader.Source(
-                        storage, storage::cursor, recent, Long.MAX_VALUE, GroupBarrier.NONE);
+                        storage, storage::cursor, recent, tail, Long.MAX_VALUE, GroupBarrier.NONE);
         inMemory =
                 new VersionedReader.Source(
-                        storage, storage::cursorInMemory, recent, AT_ONCE, GroupBarrier.NONE);
+                        storage, storage::cursorInMemory, recent, tail, AT_ONCE, GroupBarrier.NONE);
         this.tombstoneRanges = tombstoneRanges;
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.horizon = horizon;

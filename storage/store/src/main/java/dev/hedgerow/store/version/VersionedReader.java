@@ -8,8 +8,10 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.WouldBlockException;
 import dev.hedgerow.store.load.BulkLoadRegistry;
+import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -34,6 +36,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     private final Storage storage;
     private final Supplier<Storage.Cursor> cursors;
     private final RowCache recent;
+    private final WriteTail tail;
     private final BulkLoadRegistry bulkLoadRegistry;
     private final @Nullable TombstoneRangeCache tombstoneRanges;
     private final CommitTimestamp commitTimestamp;
@@ -58,6 +61,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
         this.storage = source.storage();
         this.cursors = source.cursors();
         this.recent = source.recent();
+        this.tail = source.tail();
         this.allowance = source.allowance();
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.tombstoneRanges = tombstoneRanges;
@@ -77,10 +81,11 @@ public final class VersionedReader implements Reader, AutoCloseable {
             Storage storage,
             Supplier<Storage.Cursor> cursors,
             RowCache recent,
+            WriteTail tail,
             long allowance,
             GroupBarrier barrier) {
         Source with(GroupBarrier other) {
-            return new Source(storage, cursors, recent, allowance, other);
+            return new Source(storage, cursors, recent, tail, allowance, other);
         }
     }
 
@@ -171,9 +176,20 @@ public final class VersionedReader implements Reader, AutoCloseable {
             spend(value.length);
             return Optional.of(new Entry(key, value, known.since()));
         }
-        Optional<Entry> found = stored(key);
+        // an entry with an unknown outcome is only in the storage
+        Versioned last =
+                commitTimestamp.equals(CommitTimestamp.MAX)
+                        ? null
+                        : tail.find(key, commitTimestamp);
+        Optional<Entry> found = last == null ? stored(key) : entry(last);
         recent.populate(key, commitTimestamp, found);
         return found;
+    }
+
+    private Optional<Entry> entry(Versioned write) {
+        storage.check();
+        spend(write.value().length);
+        return entry(write.key(), write.stamp(), write.value());
     }
 
     private Optional<Entry> stored(Key key) {
@@ -245,6 +261,24 @@ public final class VersionedReader implements Reader, AutoCloseable {
             bulkLoadRegistry.fences().checkRead(range);
             return new Slice(found, isLast);
         }
+    }
+
+    @Override
+    public Iterable<Entry> appended(Key last, CommitTimestamp written, Key to) {
+        checkOpen();
+        var range = new KeyRange(last.successor(), to);
+        if (range.isEmpty() || commitTimestamp.equals(CommitTimestamp.MAX)) {
+            return stream(range);
+        }
+        require(await(range));
+        Optional<Collection<Versioned>> known = tail.appended(last, written, to, commitTimestamp);
+        if (known.isEmpty()) {
+            return stream(range);
+        }
+        var found = new ArrayList<Entry>();
+        known.get().forEach(write -> entry(write).ifPresent(found::add));
+        bulkLoadRegistry.fences().checkRead(range);
+        return found;
     }
 
     @Override

@@ -1,0 +1,180 @@
+package dev.hedgerow.store.version;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.BulkLoad;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreKind;
+import dev.hedgerow.store.StoreOptions;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.log.EntryLog.Versioned;
+import dev.hedgerow.store.log.StorageFormat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+final class WriteTailTest {
+    private static final Subspace SPACE = new Subspace(100, "test");
+    private static final KeyRange LOG = KeyRange.below(SPACE, Tuple.of("log"));
+    private static final StoreOptions KEEPING = StoreOptions.DEFAULT.withPace(Duration.ofDays(9));
+
+    private final Random random = new Random(Seeds.next());
+
+    private static CommitTimestamp at(long stamp) {
+        return new CommitTimestamp(stamp);
+    }
+
+    private static Versioned write(Key key, long stamp) {
+        return new Versioned(key, at(stamp), StorageFormat.value(new byte[20]));
+    }
+
+    /** Two groups apply their logs at different speeds. */
+    @Test
+    void tailKnowsTheRightVersionOrNone() {
+        var tail = new WriteTail(at(0), random.nextBoolean() ? 2_000 : 1 << 20);
+        var model = new HashMap<Key, TreeSet<Long>>();
+        long[] clocks = {100, 101};
+        int known = 0;
+        for (int step = 0; step < 10_000; step++) {
+            int group = random.nextInt(2);
+            clocks[group] += 2;
+            Key key = SPACE.key(random.nextInt(20));
+            model.computeIfAbsent(key, _ -> new TreeSet<>()).add(clocks[group]);
+            if (random.nextInt(3_000) == 0) {
+                tail.forget(at(clocks[group]));
+            } else {
+                tail.add(List.of(write(key, clocks[group])));
+            }
+            long moment = clocks[random.nextInt(2)] - random.nextInt(60);
+            Versioned found = tail.find(key, at(moment));
+            if (found != null) {
+                known++;
+                assertThat(found.key()).isEqualTo(key);
+                assertThat(found.stamp().value()).isEqualTo(model.get(key).floor(moment));
+            }
+        }
+        assertThat(known).isGreaterThan(200);
+    }
+
+    @Test
+    void logIsKnownOnlyAfterAKeyThatTheTailHas() {
+        var tail = new WriteTail(at(5), 1 << 20);
+        Key first = SPACE.key("log", 10);
+        Versioned second = write(SPACE.key("log", 20), 20);
+        // the next owner of the range is ahead
+        tail.add(List.of(second, write(SPACE.key("other"), 20), write(SPACE.key("log", 30), 30)));
+        assertThat(tail.appended(first, at(10), LOG.to(), at(25))).isEmpty();
+        tail.add(List.of(write(first, 10)));
+        assertThat(tail.appended(first, at(10), LOG.to(), at(25)).orElseThrow())
+                .containsExactly(second);
+        assertThat(tail.appended(first, at(11), LOG.to(), at(25))).isEmpty();
+    }
+
+    /** Scans in ascending order use no cache. */
+    @Test
+    void readsEqualThoseOfTheStorage() {
+        var commits = new ArrayList<CommitTimestamp>();
+        try (var place = StoreKind.MEMORY.place();
+                Store store =
+                        place.open(
+                                KEEPING.withRecentBytes(random.nextBoolean() ? 16_000 : 1 << 20))) {
+            for (int step = 0; step < Scale.of(5_000); step++) {
+                var _ =
+                        store.transact(tx -> {
+                            tx.putVersionstamped(
+                                    SPACE,
+                                    Tuple.of("log", Tuple.COMMIT_STAMP),
+                                    Tuple.of(random.nextLong()));
+                            tx.put(anyRow(), Tuple.of(random.nextLong()));
+                            return true;
+                        });
+                commits.add(store.lastCommitted());
+                disturb(store, commits);
+                CommitTimestamp after = recent(commits);
+                try (var then = store.snapshot(KeyRange.all(SPACE), recent(commits))) {
+                    Key last = SPACE.key("log", after);
+                    assertThat(texts(then.appended(last, after, LOG.to())))
+                            .isEqualTo(texts(then.stream(LOG.after(last))));
+                    for (Key key : List.of(last, anyRow())) {
+                        assertThat(texts(then.get(key).stream().toList()))
+                                .isEqualTo(texts(then.stream(KeyRange.single(key))));
+                    }
+                }
+            }
+        }
+    }
+
+    private void disturb(Store store, List<CommitTimestamp> commits) {
+        CommitTimestamp commit = recent(commits);
+        Key entry = SPACE.key("log", commit);
+        switch (random.nextInt(40)) {
+            case 0 -> change(store, tx -> tx.erase(entry, commit));
+            case 1 ->
+                    change(
+                            store,
+                            tx ->
+                                    tx.rewrite(
+                                            new Store.Version(
+                                                    entry,
+                                                    commit,
+                                                    commit,
+                                                    Optional.of(new byte[3]))));
+            case 2, 3 -> change(store, tx -> tx.delete(entry));
+            case 4, 5 -> change(store, tx -> tx.delete(anyRow()));
+            case 6 -> {
+                change(store, tx -> tx.discard(anyRow(), commit));
+                var _ = store.collect();
+            }
+            case 7 -> {
+                try (BulkLoad load =
+                        store.bulkLoad(List.of(KeyRange.below(SPACE, Tuple.of("row"))))) {
+                    load.put(anyRow(), new byte[4]);
+                    load.finish();
+                    change(store, tx -> tx.publish(load));
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private static void change(Store store, Consumer<Transaction> change) {
+        var _ =
+                store.transact(tx -> {
+                    change.accept(tx);
+                    return true;
+                });
+    }
+
+    private Key anyRow() {
+        return SPACE.key("row", random.nextInt(4));
+    }
+
+    private CommitTimestamp recent(List<CommitTimestamp> commits) {
+        return commits.get(Math.max(0, commits.size() - 1 - random.nextInt(8)));
+    }
+
+    private static List<String> texts(Iterable<Reader.Entry> entries) {
+        var texts = new ArrayList<String>();
+        entries.forEach(each ->
+                texts.add(
+                        "%s %s %s"
+                                .formatted(
+                                        each.key(), each.stamp(), Arrays.toString(each.value()))));
+        return texts;
+    }
+}
