@@ -36,6 +36,14 @@ public interface Storage extends AutoCloseable {
         return cursor();
     }
 
+    /**
+     * A cursor that can give up a move over many deletion markers, which {@link Cursor#missed}
+     * reports.
+     */
+    default Cursor shortCursor() {
+        return cursor();
+    }
+
     /** A cursor for large scans. It does not replace cached blocks. */
     default Cursor sequentialCursor() {
         return cursor();
@@ -123,7 +131,7 @@ public interface Storage extends AutoCloseable {
         /** Whether the cursor is on an entry. */
         boolean valid();
 
-        /** Whether the cursor has no entry because the next one may be on disk. */
+        /** Whether the cursor has no entry because the next one may be on disk, or far away. */
         boolean missed();
 
         byte[] key();

@@ -1,7 +1,6 @@
 package dev.hedgerow.store.storage;
 
 import dev.hedgerow.disk.Storage;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
@@ -17,8 +16,7 @@ final class RocksCursor implements Storage.Cursor {
     private boolean open = true;
     private boolean missed;
 
-    /** Buffer for the first bytes of values, created on demand. */
-    private @Nullable ByteBuffer head;
+    private final byte[] head = new byte[1];
 
     /** The current key, decoded on demand. */
     private byte @Nullable [] key;
@@ -102,10 +100,8 @@ final class RocksCursor implements Storage.Cursor {
 
     @Override
     public byte valueHead() {
-        ByteBuffer first = head == null ? ByteBuffer.allocateDirect(1) : head.clear();
-        head = first;
-        iterator.value(first);
-        return first.get(0);
+        var _ = iterator.value(head);
+        return head[0];
     }
 
     @Override

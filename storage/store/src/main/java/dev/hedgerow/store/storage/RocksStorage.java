@@ -60,6 +60,9 @@ public final class RocksStorage implements Storage {
     /** The free space that is reserved to flush acknowledged writes from the write buffers. */
     private static final long ROOM_BYTES_MIN = 64L << 20;
 
+    /** So many steps of a cursor cost about as much as a new one. */
+    private static final int SHORT_STEPS = 32;
+
     static {
         RocksDB.loadLibrary();
     }
@@ -72,6 +75,7 @@ public final class RocksStorage implements Storage {
     private final ReadOptions usual = new ReadOptions();
     private final ReadOptions inMemory = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final ReadOptions passing = new ReadOptions().setFillCache(false);
+    private final ReadOptions near = new ReadOptions().setMaxSkippableInternalKeys(SHORT_STEPS);
     private final FolderLock lock;
     private final RocksDB rocks;
     private final Path folder;
@@ -211,6 +215,11 @@ public final class RocksStorage implements Storage {
     @Override
     public Cursor sequentialCursor() {
         return cursor(passing);
+    }
+
+    @Override
+    public Cursor shortCursor() {
+        return cursor(near);
     }
 
     @Override
@@ -477,6 +486,7 @@ public final class RocksStorage implements Storage {
         usual.close();
         inMemory.close();
         passing.close();
+        near.close();
         writing.close();
         persisted.close();
         options.close();

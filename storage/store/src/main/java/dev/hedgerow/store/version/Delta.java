@@ -30,6 +30,7 @@ final class Delta {
     private static final int STEP_BYTES = 3 * Integer.BYTES;
     private static final int HEAD = 18;
     private static final int BLOCK = 16;
+    private static final int SHORT_CHANGE = 64;
     private static final int STEPS_BEFORE_SEEK = 3;
 
     private Delta() {}
@@ -54,8 +55,7 @@ final class Delta {
         ByteBuffer out =
                 ByteBuffer.allocate(HEAD + bytesMax).put(StorageFormat.deltaKind(value[0]));
         out.putLong(stamp.value()).put((byte) ordinal).putInt(value.length).putInt(checksum(value));
-        int[] blocks = blocks(base);
-        var in = ByteBuffer.wrap(value);
+        var matches = new Matches(value, base);
         for (int done = 0; done < value.length; ) {
             int last = done + bytesMax - out.position() - STEP_BYTES;
             int at = done;
@@ -63,7 +63,7 @@ final class Delta {
             int length = 0;
             for (; at <= last && at < value.length; at++) {
                 if (at + BLOCK <= value.length) {
-                    from = blocks[slot(in, at, blocks)];
+                    from = matches.guess(at, at - done >= SHORT_CHANGE || at + BLOCK > last);
                     length = common(value, at, base, from);
                     if (length >= BLOCK) {
                         break;
@@ -83,6 +83,48 @@ final class Delta {
             done = at + length;
         }
         return Arrays.copyOf(out.array(), out.position());
+    }
+
+    /** Finds where a part of the value may be in the base. */
+    private static final class Matches {
+        private final byte[] value;
+        private final byte[] base;
+        private final ByteBuffer in;
+        private int @Nullable [] blocks;
+
+        Matches(byte[] value, byte[] base) {
+            this.value = value;
+            this.base = base;
+            in = ByteBuffer.wrap(value);
+        }
+
+        /**
+         * Most changes are short, and what follows them keeps its distance from the start or the
+         * end. Only others need the hashes.
+         *
+         * @param isLong whether the change before the offset is too long to wait for that
+         */
+        int guess(int at, boolean isLong) {
+            int fromEnd = at + base.length - value.length;
+            if (isAt(at, at)) {
+                return at;
+            }
+            if (isAt(at, fromEnd)) {
+                return fromEnd;
+            }
+            if (blocks == null && !isLong) {
+                return 0;
+            }
+            int[] known = blocks == null ? blocks(base) : blocks;
+            blocks = known;
+            return known[slot(in, at, known)];
+        }
+
+        private boolean isAt(int at, int from) {
+            return from >= 0
+                    && from + BLOCK <= base.length
+                    && Arrays.equals(value, at, at + BLOCK, base, from, from + BLOCK);
+        }
     }
 
     /**

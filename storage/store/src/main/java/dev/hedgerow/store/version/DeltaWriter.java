@@ -52,12 +52,14 @@ public final class DeltaWriter {
 
     /** Atomically writes a batch whose versions are all new. */
     public void append(Batch batch) {
-        Predicate<Batch.Write> isLarge = write -> isVersion(write) && isLargeValue(write);
-        if (batch.writes().stream().anyMatch(isLarge)) {
-            write(batch, isLarge, Long.MAX_VALUE);
-        } else {
-            storage.write(batch);
+        Predicate<Batch.Write> isLarge = write -> isLargeValue(write) && isVersion(write);
+        for (Batch.Write write : batch.writes()) {
+            if (isLarge.test(write)) {
+                write(batch, isLarge, Long.MAX_VALUE);
+                return;
+            }
         }
+        storage.write(batch);
     }
 
     /**
@@ -106,9 +108,9 @@ public final class DeltaWriter {
             lock.lock();
             try {
                 var out = new Batch();
-                for (long bytes = 0; bytes < partBytes && !left.isEmpty(); ) {
-                    try (var at = versionsOf(storage, left.firstKey())) {
-                        bytes += new History(at, takeKey(left), out).write();
+                try (var keys = new AscendingKeys(out)) {
+                    for (long bytes = 0; bytes < partBytes && !left.isEmpty(); ) {
+                        bytes += keys.write(takeKey(left));
                     }
                 }
                 if (left.isEmpty()) {
@@ -137,6 +139,53 @@ public final class DeltaWriter {
         } while (!writes.isEmpty()
                 && StorageFormat.sameKey(writes.firstKey(), ofKey.getFirst().key()));
         return ofKey;
+    }
+
+    /**
+     * Writes key after key. Those whose writes are newer than all their versions share one cursor,
+     * because a new one costs as much as a seek, and the next key is often in the blocks that it
+     * has open.
+     */
+    private final class AscendingKeys implements AutoCloseable {
+        private final Storage.Cursor shared = storage.shortCursor();
+        private final Batch out;
+
+        /** Whether the cursor is on the next stored key after one that has no version. */
+        private boolean isAhead;
+
+        AscendingKeys(Batch out) {
+            this.out = out;
+        }
+
+        /** Returns the bytes of the values that it has encoded. */
+        long write(Deque<Batch.Write> ofKey) {
+            byte[] first = ofKey.getFirst().key();
+            if (ofKey.getFirst() instanceof Batch.Put && seeksPredecessor(first)) {
+                return new History(shared, ofKey, out).append();
+            }
+            try (var at = versionsOf(storage, first)) {
+                return new History(at, ofKey, out).write();
+            }
+        }
+
+        /** Returns false if the key has later versions, or if that is unknown. */
+        private boolean seeksPredecessor(byte[] version) {
+            byte[] start = StorageFormat.beforeOwnVersions(version);
+            if (!isAhead || Arrays.compareUnsigned(shared.key(), start) < 0) {
+                shared.seek(start);
+            }
+            if (!shared.valid()) {
+                isAhead = false;
+                return !shared.missed();
+            }
+            isAhead = !StorageFormat.sameKey(shared.key(), version);
+            return isAhead || Arrays.compareUnsigned(shared.key(), version) > 0;
+        }
+
+        @Override
+        public void close() {
+            shared.close();
+        }
     }
 
     /**
@@ -169,6 +218,18 @@ public final class DeltaWriter {
             this.writes = writes;
             this.out = out;
             first = writes.getFirst().key();
+        }
+
+        /**
+         * {@link #write} if no stored version is later, and the cursor is on the predecessor if
+         * there is one.
+         */
+        long append() {
+            if (isOnKey()) {
+                follow();
+            }
+            writes.forEach(this::add);
+            return bytes;
         }
 
         /** Returns the bytes of the values that it has encoded. */
@@ -210,7 +271,7 @@ public final class DeltaWriter {
             }
         }
 
-        /** Finds the predecessor. Most writes are newer than all versions, and need one seek. */
+        /** Finds the predecessor, and the next stored version. */
         private void begin() {
             at.seek(StorageFormat.beforeOwnVersions(first));
             boolean hasLater = isOnKey() && Arrays.compareUnsigned(at.key(), first) <= 0;

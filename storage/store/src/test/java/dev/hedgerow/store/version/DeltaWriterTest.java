@@ -151,6 +151,39 @@ final class DeltaWriterTest {
         }
     }
 
+    /**
+     * The shared cursor gives up before the versions of such a key, and must not take it for new.
+     */
+    @Test
+    void appendsAmongDeletionMarkersFindTheirBasesAndStayShort(@TempDir Path folder) {
+        try (var storage = new RocksStorage(folder, 256 << 20)) {
+            var writer = new DeltaWriter(storage, new BulkLoadRegistry());
+            var batch = new Batch();
+            batch.put(
+                    StorageFormat.versioned(SPACE.key(0), new CommitTimestamp(1)),
+                    StorageFormat.value(row()));
+            for (int i = 0; i < 100_000; i++) {
+                batch.delete(
+                        StorageFormat.versioned(
+                                SPACE.key(i / 100), new CommitTimestamp(2 + i % 100)));
+            }
+            writer.append(batch);
+            var next = new Batch();
+            for (int i = 0; i < 1_000; i++) {
+                next.put(
+                        StorageFormat.versioned(SPACE.key(i), new CommitTimestamp(200)),
+                        StorageFormat.value(row()));
+            }
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            long begin = threads.getCurrentThreadCpuTime();
+            writer.append(next);
+            assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - begin))
+                    .isLessThan(Duration.ofSeconds(2));
+            assertThat(storage.read(next.writes().getFirst().key()).orElseThrow())
+                    .hasSizeLessThan(200);
+        }
+    }
+
     private byte[] known(NavigableMap<byte[], byte[]> model) {
         return List.copyOf(model.keySet()).get(random.nextInt(model.size()));
     }
