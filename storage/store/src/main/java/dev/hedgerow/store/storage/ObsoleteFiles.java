@@ -44,15 +44,16 @@ final class ObsoleteFiles {
         storage.flush();
     }
 
-    /** The options that this class depends on. */
-    static Options options() {
+    /** The options that this class depends on, with those of the family, which it closes. */
+    static Options options(ColumnFamilyOptions family) {
         // each flush and compaction starts a new manifest; Java cannot change this at run time
         var manifest = new Properties();
+
         manifest.setProperty("max_manifest_file_size", "1");
         manifest.setProperty("max_manifest_space_amp_pct", "0");
         try (DBOptions database =
                         Objects.requireNonNull(DBOptions.getDBOptionsFromProps(manifest));
-                var family = new ColumnFamilyOptions()) {
+                family) {
             // at the level INFO, a manual compaction logs keys
             return new Options(database, family)
                     .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)

@@ -8,13 +8,16 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.log.StorageFormat;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
@@ -106,7 +110,7 @@ public final class RocksStorage implements Storage {
         // Files have no Bloom filter, because a read of a versioned key is a seek, which uses none.
         var table = new BlockBasedTableConfig().setBlockCache(cache).setFormatVersion(5);
         options =
-                ObsoleteFiles.options()
+                ObsoleteFiles.options(withInsertHints())
                         .setCreateIfMissing(true)
                         .setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)
                         .setTableFormatConfig(table)
@@ -140,6 +144,18 @@ public final class RocksStorage implements Storage {
             closeOptions(taken);
             throw e;
         }
+    }
+
+    /**
+     * The keys of a transaction ascend, so the memtable searches from the last insert of the same
+     * subspace, and not from its top. Java has no setter for that.
+     */
+    private static ColumnFamilyOptions withInsertHints() {
+        var hints = new Properties();
+        hints.setProperty(
+                "memtable_insert_with_hint_prefix_extractor",
+                "rocksdb.CappedPrefix." + (StorageFormat.KEY + Integer.BYTES));
+        return Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints));
     }
 
     private static HedgerowException opening(RocksDBException e, Path folder) {
@@ -208,6 +224,11 @@ public final class RocksStorage implements Storage {
     }
 
     @Override
+    public Cursor shortCursor() {
+        return cursor(near);
+    }
+
+    @Override
     public Cursor cursorInMemory() {
         return cursor(inMemory);
     }
@@ -215,11 +236,6 @@ public final class RocksStorage implements Storage {
     @Override
     public Cursor sequentialCursor() {
         return cursor(passing);
-    }
-
-    @Override
-    public Cursor shortCursor() {
-        return cursor(near);
     }
 
     @Override
