@@ -27,11 +27,19 @@ final class ConflictWindow {
 
     private final TreeMap<Key, Long> newest = new TreeMap<>();
     private final ArrayDeque<Written> order = new ArrayDeque<>();
+
+    /**
+     * The last writes of {@code order}, which are sorted only when a transaction has not seen them.
+     * A single writer never needs that.
+     */
+    private final ArrayDeque<Written> unsorted = new ArrayDeque<>();
+
     private final ArrayDeque<WrittenRange> ranges = new ArrayDeque<>();
     private final ArrayDeque<WindowSegment> segments = new ArrayDeque<>();
     private final int keysMax;
     private int keysInSegments;
     private long begins;
+    private long highest;
 
     /** Creates a window that does not know writes up to {@code start}. */
     ConflictWindow(CommitTimestamp start, int keysMax) {
@@ -48,6 +56,10 @@ final class ConflictWindow {
         if (read < begins) {
             return Optional.of(new Proposal.Verdict.Conflicted(null));
         }
+        if (read >= highest) {
+            return inRange(proposal.reads, read);
+        }
+        sort();
         for (Key key : proposal.reads.keys()) {
             Long written = newest.get(key);
             if (written != null && written > read) {
@@ -68,6 +80,12 @@ final class ConflictWindow {
             }
         }
         return inRange(proposal.reads, read);
+    }
+
+    private void sort() {
+        for (Written next = unsorted.poll(); next != null; next = unsorted.poll()) {
+            newest.put(next.key(), next.stamp());
+        }
     }
 
     private Optional<Proposal.Verdict.Conflicted> inRange(Proposal.Reads reads, long since) {
@@ -94,9 +112,12 @@ final class ConflictWindow {
     }
 
     void wrote(Key key, CommitTimestamp commitTimestamp) {
-        newest.put(key, commitTimestamp.value());
-        order.add(new Written(key, commitTimestamp.value()));
+        var written = new Written(key, commitTimestamp.value());
+        highest = Math.max(highest, written.stamp());
+        order.add(written);
+        unsorted.add(written);
         if (order.size() == SEGMENT_WRITES) {
+            sort();
             segments.add(new WindowSegment(newest));
             keysInSegments += newest.size();
             newest.clear();
@@ -116,8 +137,13 @@ final class ConflictWindow {
         begins = Math.max(begins, oldest.newest());
     }
 
+    /** Called after the write has left {@code order}. */
     private void forget(Written oldest) {
-        newest.remove(oldest.key(), oldest.stamp());
+        if (unsorted.size() > order.size()) {
+            unsorted.remove();
+        } else {
+            newest.remove(oldest.key(), oldest.stamp());
+        }
         begins = Math.max(begins, oldest.stamp());
     }
 
@@ -137,6 +163,7 @@ final class ConflictWindow {
 
     /** The number of recorded keys. */
     int keys() {
+        sort();
         return newest.size() + keysInSegments;
     }
 }

@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -95,7 +94,7 @@ public final class EntryBuilder {
     }
 
     private void commit(Proposal.Writes proposed, CommitTimestamp stamp) {
-        NavigableMap<Key, byte[]> decided = decide(proposed, stamp);
+        List<Versioned> decided = decide(proposed, stamp);
         claims.check(decided);
         proposed.loaded().forEach(row -> claims.checkOpen(load(row)));
         write(decided, proposed.conflicts(), stamp);
@@ -135,13 +134,9 @@ public final class EntryBuilder {
         }
     }
 
-    private void write(
-            NavigableMap<Key, byte[]> decided, Set<Key> conflicts, CommitTimestamp stamp) {
-        decided.forEach((key, value) -> {
-            writes.add(new Versioned(key, stamp, value));
-
-            window.wrote(key, stamp);
-        });
+    private void write(List<Versioned> decided, Set<Key> conflicts, CommitTimestamp stamp) {
+        writes.addAll(decided);
+        decided.forEach(write -> window.wrote(write.key(), stamp));
         conflicts.forEach(key -> window.wrote(key, stamp));
         claims.accept(decided).forEach(range -> window.wrote(range, stamp));
     }
@@ -158,14 +153,16 @@ public final class EntryBuilder {
         return Optional.empty();
     }
 
-    private NavigableMap<Key, byte[]> decide(
-            Proposal.Writes proposed, CommitTimestamp commitTimestamp) {
-        var decided = new TreeMap<Key, byte[]>();
+    /** The stored values. Of two for the same key, the later one counts. */
+    private List<Versioned> decide(Proposal.Writes proposed, CommitTimestamp stamp) {
+        var decided =
+                new ArrayList<Versioned>(proposed.changes().size() + proposed.stamped().size());
         proposed.changes()
-                .forEach((key, change) -> decided.put(key, stored(key, change, commitTimestamp)));
+                .forEach((key, change) ->
+                        decided.add(new Versioned(key, stamp, stored(key, change, stamp))));
         for (var put : proposed.stamped()) {
-            Key key = Key.wrap(filled(put.key(), put.keyOffsets(), commitTimestamp));
-            decided.put(key, stored(key, put.value(), commitTimestamp));
+            Key key = Key.wrap(filled(put.key(), put.keyOffsets(), stamp));
+            decided.add(new Versioned(key, stamp, stored(key, put.value(), stamp)));
         }
         return decided;
     }

@@ -71,6 +71,14 @@ public final class Fences {
                 .toList();
     }
 
+    static boolean isFence(Key key) {
+        return key.subspace() == FENCES.number();
+    }
+
+    boolean isEmpty() {
+        return ranges.isEmpty();
+    }
+
     void learn(Reader reader) {
         var ended = new HashSet<>(rows.keySet());
         for (Reader.Entry row : reader.stream(ALL)) {
@@ -84,7 +92,7 @@ public final class Fences {
     public List<KeyRange> apply(List<EntryLog.Versioned> writes) {
         var fenced = new ArrayList<KeyRange>();
         for (EntryLog.Versioned write : writes) {
-            if (write.key().subspace() == FENCES.number()) {
+            if (isFence(write.key())) {
                 apply(write.key(), write.value());
                 decode(write.value()).forEach(fence -> fenced.add(fence.keys()));
             }

@@ -7,6 +7,7 @@ import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.log.EntryLog.Versioned;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -44,12 +45,13 @@ public final class LoadClaims {
     /**
      * Checks the changes of a transaction, which can begin, publish or end loads.
      *
-     * @param changes the stored values
+     * @param writes with their stored values
      * @throws HedgerowException LOCKED for a change inside the ranges of a load that the
      *     transaction does not publish; OVERLOADED for too many loads; WRONG_STATE if a load was
      *     published or given up already.
      */
-    public void check(NavigableMap<Key, byte[]> changes) {
+    public void check(List<Versioned> writes) {
+        NavigableMap<Key, byte[]> changes = sorted(writes, !claims.isEmpty() || !fences.isEmpty());
         List<LoadRecord> records = LoadRecord.among(changes);
         fences.checkWrites(changes, records);
         claims.forEach((begun, ranges) -> {
@@ -66,7 +68,8 @@ public final class LoadClaims {
      *
      * @return the ranges whose rows become visible
      */
-    public List<KeyRange> accept(NavigableMap<Key, byte[]> changes) {
+    public List<KeyRange> accept(List<Versioned> writes) {
+        NavigableMap<Key, byte[]> changes = sorted(writes, false);
         fences.accept(changes);
         List<LoadRecord> records = LoadRecord.among(changes);
         if (records.isEmpty()) {
@@ -77,6 +80,19 @@ public final class LoadClaims {
                 .filter(load -> load.published().isPresent())
                 .flatMap(load -> load.ranges().stream())
                 .toList();
+    }
+
+    /**
+     * @param all false for only the rows of loads and fences, which most transactions do not have
+     */
+    private static NavigableMap<Key, byte[]> sorted(List<Versioned> writes, boolean all) {
+        var sorted = new TreeMap<Key, byte[]>();
+        for (Versioned write : writes) {
+            if (all || LoadRecord.isRecord(write.key()) || Fences.isFence(write.key())) {
+                sorted.put(write.key(), write.value());
+            }
+        }
+        return sorted;
     }
 
     private static void checkOutside(KeyRange range, NavigableMap<Key, byte[]> changes) {

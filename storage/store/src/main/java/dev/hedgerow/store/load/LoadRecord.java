@@ -63,13 +63,17 @@ public record LoadRecord(
 
     /** The record that a stored value of a key is, if it is one. */
     public static Optional<LoadRecord> of(Key key, byte[] stored, boolean ofStorage) {
-        if (key.subspace() != LOADS.number()) {
+        if (!isRecord(key)) {
             return Optional.empty();
         }
         return Optional.of(
                 ofStorage && StorageFormat.isDeleted(stored)
                         ? ended(key.tuple().stamp(0))
                         : of(key, ofStorage ? StorageFormat.payload(stored) : stored));
+    }
+
+    static boolean isRecord(Key key) {
+        return key.subspace() == LOADS.number();
     }
 
     /** The records among the changes of a transaction. */

@@ -7,9 +7,9 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.log.EntryLog.Versioned;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -97,20 +97,25 @@ public final class WatchRegistry {
         if (watches.isEmpty()) {
             return;
         }
-        var keys = new TreeSet<Key>();
+        var keys = new ArrayList<Key>(writes.size());
         writes.forEach(write -> keys.add(write.key()));
+        // the keys of a transaction are nearly sorted, so this takes linear time
+        Collections.sort(keys);
         for (RangeWatch watch : watches) {
-            if (watch.ranges.stream().anyMatch(range -> isChanged(range, keys, ranges))) {
-                watch.fire();
+            for (KeyRange range : watch.ranges) {
+                if (isChanged(range, keys, ranges)) {
+                    watch.fire();
+                    break;
+                }
             }
         }
     }
 
-    private static boolean isChanged(
-            KeyRange range, NavigableSet<Key> keys, List<KeyRange> ranges) {
-        Key first = keys.ceiling(range.from());
-        return (first != null && first.compareTo(range.to()) < 0)
-                || ranges.stream().anyMatch(range::intersects);
+    private static boolean isChanged(KeyRange range, List<Key> sorted, List<KeyRange> ranges) {
+        int found = Collections.binarySearch(sorted, range.from());
+        int first = found < 0 ? -found - 1 : found;
+        return (first < sorted.size() && range.contains(sorted.get(first)))
+                || (!ranges.isEmpty() && ranges.stream().anyMatch(range::intersects));
     }
 
     /** Called if the changed keys are unknown. */
