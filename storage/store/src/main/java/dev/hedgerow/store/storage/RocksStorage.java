@@ -8,13 +8,16 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.log.StorageFormat;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.CompressionType;
@@ -60,6 +64,9 @@ public final class RocksStorage implements Storage {
     /** The free space that is reserved to flush acknowledged writes from the write buffers. */
     private static final long ROOM_BYTES_MIN = 64L << 20;
 
+    /** So many steps of a cursor cost about as much as a new one. */
+    private static final int SHORT_STEPS = 32;
+
     static {
         RocksDB.loadLibrary();
     }
@@ -72,6 +79,7 @@ public final class RocksStorage implements Storage {
     private final ReadOptions usual = new ReadOptions();
     private final ReadOptions inMemory = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
     private final ReadOptions passing = new ReadOptions().setFillCache(false);
+    private final ReadOptions near = new ReadOptions().setMaxSkippableInternalKeys(SHORT_STEPS);
     private final FolderLock lock;
     private final RocksDB rocks;
     private final Path folder;
@@ -102,7 +110,7 @@ public final class RocksStorage implements Storage {
         // Files have no Bloom filter, because a read of a versioned key is a seek, which uses none.
         var table = new BlockBasedTableConfig().setBlockCache(cache).setFormatVersion(5);
         options =
-                ObsoleteFiles.options()
+                ObsoleteFiles.options(withInsertHints())
                         .setCreateIfMissing(true)
                         .setWalRecoveryMode(WALRecoveryMode.AbsoluteConsistency)
                         .setTableFormatConfig(table)
@@ -136,6 +144,18 @@ public final class RocksStorage implements Storage {
             closeOptions(taken);
             throw e;
         }
+    }
+
+    /**
+     * The keys of a transaction ascend, so the memtable searches from the last insert of the same
+     * subspace, and not from its top. Java has no setter for that.
+     */
+    private static ColumnFamilyOptions withInsertHints() {
+        var hints = new Properties();
+        hints.setProperty(
+                "memtable_insert_with_hint_prefix_extractor",
+                "rocksdb.CappedPrefix." + (StorageFormat.KEY + Integer.BYTES));
+        return Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints));
     }
 
     private static HedgerowException opening(RocksDBException e, Path folder) {
@@ -201,6 +221,11 @@ public final class RocksStorage implements Storage {
         var bound = new Slice(end);
         var how = new ReadOptions().setIterateUpperBound(bound);
         return cursor(how, List.of(how, bound));
+    }
+
+    @Override
+    public Cursor shortCursor() {
+        return cursor(near);
     }
 
     @Override
@@ -477,6 +502,7 @@ public final class RocksStorage implements Storage {
         usual.close();
         inMemory.close();
         passing.close();
+        near.close();
         writing.close();
         persisted.close();
         options.close();
