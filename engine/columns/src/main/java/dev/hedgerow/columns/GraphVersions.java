@@ -5,6 +5,7 @@ import dev.hedgerow.columns.VersionTarget.Base;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -349,25 +350,58 @@ public final class GraphVersions {
      *
      * @param commit has written the changes
      */
-public void adopt(Graph graph, String branch, GraphVersion own, WriteOutcome.Committed commit) {
-if (!commit.replayed()) { adopt(graph, branch, own, own.commit(), commit.commit(), commit.counts().total()); } }
+    public void adopt(Graph graph, String branch, GraphVersion own, WriteOutcome.Committed commit) {
+        if (!commit.replayed()) {
+            adopt(graph, branch, own, own.commit(), commit.commit(), commit.counts().total());
+        }
+    }
 
-/** The same for the cached head of a branch that was merged into a target which had not moved. */
-public void adopt(Graph graph, String branch, MergeOutcome.Merged merge) {
-merge.fastForward().ifPresent(step -> { GraphVersion merged = locked(() -> cache.peek(graph.id(), step.to()));
-if (merged != null) { adopt(graph, branch, merged, step.from(), merge.commit(), merge.counts().total()); } }); }
+    /**
+     * The same for the cached head of a branch that was merged into a target which had not moved.
+     */
+    public void adopt(Graph graph, String branch, MergeOutcome.Merged merge) {
+        merge.fastForward()
+                .ifPresent(step -> {
+                    GraphVersion merged = locked(() -> cache.peek(graph.id(), step.to()));
+                    if (merged != null) {
+                        adopt(
+                                graph,
+                                branch,
+                                merged,
+                                step.from(),
+                                merge.commit(),
+                                merge.counts().total());
+                    }
+                });
+    }
 
-/** @param version has the rows of {@code commit}, if that directly follows {@code parent} */
-private void adopt(Graph graph, String branch, GraphVersion version, CommitTimestamp parent, CommitTimestamp commit, long rows) {
-if (rows == 0) { return; }
-try (GraphView view = graph.view(new ViewAddress.AtTimestamp(branch, commit))) {
-Commit.Lineage lineage = view.lineage();
-if (lineage.commit().equals(commit) && lineage.epoch() == version.epoch() && lineage.schemaVersion() == version.schema().version() && view.follows(parent)) {
-GraphVersion head = reader.changed(graph, version, lineage, version.tables(), rows);
-var _ = add(graph.id(), head.withFill(version.fill()), 1 + rows, true); } }
-catch (HedgerowException e) {
-// the commit has succeeded, and the next query derives the version
-LOG.log(Level.DEBUG, "The version of a commit was not cached", e); } }
+    /**
+     * @param version has the rows of {@code commit}, if that directly follows {@code parent}
+     */
+    private void adopt(
+            Graph graph,
+            String branch,
+            GraphVersion version,
+            CommitTimestamp parent,
+            CommitTimestamp commit,
+            long rows) {
+        if (rows == 0) {
+            return;
+        }
+        try (GraphView view = graph.view(new ViewAddress.AtTimestamp(branch, commit))) {
+            Commit.Lineage lineage = view.lineage();
+            if (lineage.commit().equals(commit)
+                    && lineage.epoch() == version.epoch()
+                    && lineage.schemaVersion() == version.schema().version()
+                    && view.follows(parent)) {
+                GraphVersion head = reader.changed(graph, version, lineage, version.tables(), rows);
+                var _ = add(graph.id(), head.withFill(version.fill()), 1 + rows, true);
+            }
+        } catch (HedgerowException e) {
+            // the commit has succeeded, and the next query derives the version
+            LOG.log(Level.DEBUG, "The version of a commit was not cached", e);
+        }
+    }
 
     /** Counts the memory of a version, even if it is evicted, until the result is run. */
     public Runnable hold(GraphId graph, GraphVersion version) {

@@ -132,9 +132,13 @@ final class VersionCache {
     }
 
     /** The version of a commit, without counting that as a use. */
-@Nullable GraphVersion peek(GraphId graph, CommitTimestamp commit) { Family family = families.get(graph); Entry entry = family == null ? null : family.cached.get(commit); return entry == null ? null : entry.version; }
+    @Nullable GraphVersion peek(GraphId graph, CommitTimestamp commit) {
+        Family family = families.get(graph);
+        Entry entry = family == null ? null : family.cached.get(commit);
+        return entry == null ? null : entry.version;
+    }
 
-private void touch(Entry entry) {
+    private void touch(Entry entry) {
         order.addLast(entry);
         entry.family.cached.putLast(entry.version.commit(), entry);
     }

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -497,9 +498,11 @@ public final class Queries {
     }
 
     /** Lets the target of a merge share the version of the merged branch, if both are equal now. */
-public void merged(Graph graph, String target, MergeOutcome.Merged merge) { versions.adopt(graph, target, merge); }
+    public void merged(Graph graph, String target, MergeOutcome.Merged merge) {
+        versions.adopt(graph, target, merge);
+    }
 
-/** Removes the release and the cached versions of a deleted branch. */
+    /** Removes the release and the cached versions of a deleted branch. */
     public void drop(GraphId graph, String branch) {
         releases.drop(graph, branch);
         versions.drop(graph, branch);

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowBatches;
@@ -90,10 +91,15 @@ public final class GraphView implements AutoCloseable {
     }
 
     /** Whether {@link #commit} is the branch's first one after an earlier head of it. */
-public boolean follows(CommitTimestamp head) { Layer own = branchOverlay.layers().getFirst();
-return !own.reader().appended(own.space().commit(head), head, own.space().commit(commit())).iterator().hasNext(); }
+    public boolean follows(CommitTimestamp head) {
+        Layer own = branchOverlay.layers().getFirst();
+        return !own.reader()
+                .appended(own.space().commit(head), head, own.space().commit(commit()))
+                .iterator()
+                .hasNext();
+    }
 
-/** Opens the state at which the branch of {@link #commit} was forked. It must not be main. */
+    /** Opens the state at which the branch of {@link #commit} was forked. It must not be main. */
     public GraphView forkPoint() {
         CommitTimestamp fork = lineage().segments().get(1).upTo();
         return of(context, BranchSnapshot.open(context, open.branch(), fork));

@@ -3,24 +3,31 @@ package dev.hedgerow.graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import java.util.List;
+import java.util.Optional;
 
 /** The outcome of a merge. Only {@link Merged} has written anything. */
 public sealed interface MergeOutcome {
     /**
- * The merge is committed.
- *
- * @param replayed whether an earlier request with the same idempotency key has made the commit
- * @param fastForward present if it is known that the merge has only copied the merged branch
- */
-record Merged(CommitTimestamp commit, Counts counts, boolean replayed, Optional<FastForward> fastForward) implements MergeOutcome {}
+     * The merge is committed.
+     *
+     * @param replayed whether an earlier request with the same idempotency key has made the commit
+     * @param fastForward present if it is known that the merge has only copied the merged branch
+     */
+    record Merged(
+            CommitTimestamp commit,
+            Counts counts,
+            boolean replayed,
+            Optional<FastForward> fastForward)
+            implements MergeOutcome {}
 
-/**
- * The changes of a merge turn the rows of one commit into those of another. Unlike in Git, the merge is a commit of its own, and a concurrent one can precede it.
- *
- * @param from the head of the target that the merge has read
- * @param to the head of the merged branch
- */
-record FastForward(CommitTimestamp from, CommitTimestamp to) {}
+    /**
+     * The changes of a merge turn the rows of one commit into those of another. Unlike in Git, the
+     * merge is a commit of its own, and a concurrent one can precede it.
+     *
+     * @param from the head of the target that the merge has read
+     * @param to the head of the merged branch
+     */
+    record FastForward(CommitTimestamp from, CommitTimestamp to) {}
 
     /** The target branch has all commits already. */
     record UpToDate(CommitTimestamp head) implements MergeOutcome {}

@@ -2,11 +2,14 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.store.Reader.Entry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +21,6 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,10 @@ public record OpenRow(
     }
 
     /** The row with these values by number. */
-    public static OpenRow of(Map<Integer, Object> values) { if (values instanceof ByNumber view) { return view.row; }
+    public static OpenRow of(Map<Integer, Object> values) {
+        if (values instanceof ByNumber view) {
+            return view.row;
+        }
         return new OpenRow(
                 (UUID) Objects.requireNonNull(values.get(ID)),
                 names(values.get(LABELS)),
@@ -98,43 +103,83 @@ public record OpenRow(
     }
 
     /** The values by number. */
-public Map<Integer, Object> values(boolean isNode) { return new ByNumber(this, isNode); }
+    public Map<Integer, Object> values(boolean isNode) {
+        return new ByNumber(this, isNode);
+    }
 
-/** A view, so that the steps of a commit share one row instead of converting it back and forth. */
-private static final class ByNumber extends AbstractMap<Integer, Object> {
-private final OpenRow row; private final Object names;
+    /**
+     * A view, so that the steps of a commit share one row instead of converting it back and forth.
+     */
+    private static final class ByNumber extends AbstractMap<Integer, Object> {
+        private final OpenRow row;
+        private final Object names;
 
-ByNumber(OpenRow row, boolean isNode) { this.row = row; this.names = isNode ? row.labels : row.labels.getFirst(); }
+        ByNumber(OpenRow row, boolean isNode) {
+            this.row = row;
+            this.names = isNode ? row.labels : row.labels.getFirst();
+        }
 
-@Override
-public @Nullable Object get(@Nullable Object key) { return switch (key instanceof Integer number ? number : 0) {
-case ID -> row.id; case LABELS -> names; case IDENTITY -> row.identity.isEmpty() ? null : row.identity; case PROPERTIES -> row.properties; default -> null; }; }
+        @Override
+        public @Nullable Object get(@Nullable Object key) {
+            return switch (key instanceof Integer number ? number : 0) {
+                case ID -> row.id;
+                case LABELS -> names;
+                case IDENTITY -> row.identity.isEmpty() ? null : row.identity;
+                case PROPERTIES -> row.properties;
+                default -> null;
+            };
+        }
 
-@Override
-public boolean containsKey(@Nullable Object key) { return get(key) != null; }
+        @Override
+        public boolean containsKey(@Nullable Object key) {
+            return get(key) != null;
+        }
 
-@Override
-public int size() { return row.identity.isEmpty() ? 3 : 4; }
+        @Override
+        public int size() {
+            return row.identity.isEmpty() ? 3 : 4;
+        }
 
-@Override
-public List<Object> values() { return row.identity.isEmpty() ? List.of(row.id, names, row.properties) : List.of(row.id, names, row.identity, row.properties); }
+        @Override
+        public List<Object> values() {
+            return row.identity.isEmpty()
+                    ? List.of(row.id, names, row.properties)
+                    : List.of(row.id, names, row.identity, row.properties);
+        }
 
-@Override
-public Set<Entry<Integer, Object>> entrySet() { var all = new LinkedHashMap<Integer, Object>();
-for (int number = ID; number <= PROPERTIES; number++) { all.computeIfAbsent(number, this::get); } return Collections.unmodifiableSet(all.entrySet()); }
+        @Override
+        public Set<Entry<Integer, Object>> entrySet() {
+            var all = new LinkedHashMap<Integer, Object>();
+            for (int number = ID; number <= PROPERTIES; number++) {
+                all.computeIfAbsent(number, this::get);
+            }
+            return Collections.unmodifiableSet(all.entrySet());
+        }
 
-@Override
-public boolean equals(@Nullable Object other) { return other instanceof ByNumber view ? names.equals(view.names) && row.equals(view.row) : super.equals(other); }
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof ByNumber view
+                    ? names.equals(view.names) && row.equals(view.row)
+                    : super.equals(other);
+        }
 
-@Override
-public int hashCode() { return super.hashCode(); }
-}
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
+    }
 
     /** The identity that consists of these labels and properties. */
     public static List<String> identity(Collection<String> labels, Collection<String> properties) {
         var parts = new ArrayList<String>();
-for (String label : labels) { parts.add(":" + label); } for (String name : properties) { parts.add("." + name); }
-parts.sort(null); return List.copyOf(parts);
+        for (String label : labels) {
+            parts.add(":" + label);
+        }
+        for (String name : properties) {
+            parts.add("." + name);
+        }
+        parts.sort(null);
+        return List.copyOf(parts);
     }
 
     /**

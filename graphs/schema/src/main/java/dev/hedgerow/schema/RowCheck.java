@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -270,7 +271,14 @@ public final class RowCheck {
                     case null -> 0;
                     case String text -> 4L * text.length();
                     case Long _, UUID _ -> 0;
-                    case OpenValues.ByName properties -> { long bytes = 0; for (int i = 0; i < properties.size(); i++) { bytes += 4L * properties.name(i).length() + sizeMax(properties.value(i)); } yield bytes; }
+                    case OpenValues.ByName properties -> {
+                        long bytes = 0;
+                        for (int i = 0; i < properties.size(); i++) {
+                            bytes +=
+                                    4L * properties.name(i).length() + sizeMax(properties.value(i));
+                        }
+                        yield bytes;
+                    }
                     case Json json -> 4L * json.text().length();
                     case Blob blob -> 2L * blob.bytes().length;
                     case Vector vector -> 2L * Float.BYTES * vector.components().length;

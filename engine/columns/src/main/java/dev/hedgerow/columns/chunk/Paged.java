@@ -147,17 +147,42 @@ public final class Paged<T> {
         }
     }
 
-private record Page(Entry<?> entries) implements Footprint<@Nullable Object[]> {
-@Override public long bytes(@Nullable Object[] page) { return 16 + (long) REFERENCE_BYTES * page.length; }
+    private record Page(Entry<?> entries) implements Footprint<@Nullable Object[]> {
+        @Override
+        public long bytes(@Nullable Object[] page) {
+            return 16 + (long) REFERENCE_BYTES * page.length;
+        }
 
-@Override public void children(@Nullable Object[] page, Visitor visitor) { for (Object entry : page) { if (entry != null) { visitor.visit(entry, entries); } } } }
+        @Override
+        public void children(@Nullable Object[] page, Visitor visitor) {
+            for (Object entry : page) {
+                if (entry != null) {
+                    visitor.visit(entry, entries);
+                }
+            }
+        }
+    }
 
-/** A chunk in memory or in a file. Asking which is a cache miss, which the ledger saves for the chunks that it knows. */
-@SuppressWarnings("unchecked")
-private record Entry<T>(Footprint<T> chunks) implements Footprint<Object> {
-@Override public long bytes(Object entry) { return entry instanceof CachedChunk<?> cached ? cached.residentBytes() : chunks.bytes((T) entry); }
+    /**
+     * A chunk in memory or in a file. Asking which is a cache miss, which the ledger saves for the
+     * chunks that it knows.
+     */
+    @SuppressWarnings("unchecked")
+    private record Entry<T>(Footprint<T> chunks) implements Footprint<Object> {
+        @Override
+        public long bytes(Object entry) {
+            return entry instanceof CachedChunk<?> cached
+                    ? cached.residentBytes()
+                    : chunks.bytes((T) entry);
+        }
 
-@Override public void children(Object entry, Visitor visitor) { if (!(entry instanceof CachedChunk<?>)) { chunks.children((T) entry, visitor); } } }
+        @Override
+        public void children(Object entry, Visitor visitor) {
+            if (!(entry instanceof CachedChunk<?>)) {
+                chunks.children((T) entry, visitor);
+            }
+        }
+    }
 
     /** Collects changes. Used by one thread. */
     public static final class Editor<T> {

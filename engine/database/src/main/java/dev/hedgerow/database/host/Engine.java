@@ -201,9 +201,18 @@ public final class Engine {
             Graph graph,
             MergeRequest request,
             MergeRequest.Progress progress) {
-        MergeOutcome outcome = RequestOperation.runIfLarge(operations, origin, request.source().verb(), graph, request.into(), run -> charged(account, () -> graph.merge(request, run.and(progress))));
-if (outcome instanceof MergeOutcome.Merged merged) { queries.merged(graph, request.into(), merged); }
-return outcome;
+        MergeOutcome outcome =
+                RequestOperation.runIfLarge(
+                        operations,
+                        origin,
+                        request.source().verb(),
+                        graph,
+                        request.into(),
+                        run -> charged(account, () -> graph.merge(request, run.and(progress))));
+        if (outcome instanceof MergeOutcome.Merged merged) {
+            queries.merged(graph, request.into(), merged);
+        }
+        return outcome;
     }
 
     /** Deletes a branch. After the commit, the caller calls {@link #freeBranch}. */

@@ -427,7 +427,8 @@ public final class Loader {
         TypedRows typed = input.typing.rows();
         var refs = new HashSet<Ref>();
         // A statement has one change for each entity.
-if (input.statement.isEmpty() && !typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
+        if (input.statement.isEmpty()
+                && !typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
             return trial(input);
         }
         WriteOutcome outcome = committer.commit(input.commit(), deletionsFirst(typed));

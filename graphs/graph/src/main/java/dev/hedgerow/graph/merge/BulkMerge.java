@@ -25,6 +25,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -118,7 +119,12 @@ final class BulkMerge {
             }
             load.finish();
             return MergeCommit.run(
-                    graphContext, request, digest, tx -> new MergeCommit.Result(publish(tx, sides, request, load, result), Optional.empty()));
+                    graphContext,
+                    request,
+                    digest,
+                    tx ->
+                            new MergeCommit.Result(
+                                    publish(tx, sides, request, load, result), Optional.empty()));
         } catch (MergeCommit.MergeAborted mergeAborted) {
             return mergeAborted.outcome();
         }

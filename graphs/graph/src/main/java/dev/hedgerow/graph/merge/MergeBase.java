@@ -116,9 +116,11 @@ public final class MergeBase {
         }
 
         /** Whether it is the state after a commit. */
-default boolean isAt(CommitTimestamp commit) { return this instanceof Single(BranchOverlay layers) && layers.head().equals(commit); }
+        default boolean isAt(CommitTimestamp commit) {
+            return this instanceof Single(BranchOverlay layers) && layers.head().equals(commit);
+        }
 
-/** The state of one branch. */
+        /** The state of one branch. */
         static State of(BranchOverlay layers) {
             return new Single(layers);
         }

@@ -41,9 +41,9 @@ final class MergeCommit {
     }
 
     /** What the transaction has written. */
-record Result(Counts counts, Optional<MergeOutcome.FastForward> fastForward) {}
+    record Result(Counts counts, Optional<MergeOutcome.FastForward> fastForward) {}
 
-/** Runs the transaction that creates the merge commit. */
+    /** Runs the transaction that creates the merge commit. */
     static MergeOutcome run(
             GraphContext graphContext,
             MergeRequest request,
@@ -53,18 +53,26 @@ record Result(Counts counts, Optional<MergeOutcome.FastForward> fastForward) {}
                 graphContext
                         .options(request.idempotencyKey())
                         .withTimeout(TransactionOptions.TIMEOUT_MAX);
-        Function<Transaction, Result> withReceipt = tx -> { Result result = transaction.apply(tx);
+        Function<Transaction, Result> withReceipt =
+                tx -> {
+                    Result result = transaction.apply(tx);
                     request.inCommit().accept(tx);
                     tx.setIdempotentResult(
-                            new IdempotencyRecord(digest, result.counts(), Optional.empty()).encode()); return result;
+                            new IdempotencyRecord(digest, result.counts(), Optional.empty())
+                                    .encode());
+                    return result;
                 };
         try {
             return switch (graphContext.store().transact(options, withReceipt)) {
-                case Outcome.Committed<Result>(Result result, CommitTimestamp commitTimestamp) -> new MergeOutcome.Merged(commitTimestamp, result.counts(), false, result.fastForward());
+                case Outcome.Committed<Result>(Result result, CommitTimestamp commitTimestamp) ->
+                        new MergeOutcome.Merged(
+                                commitTimestamp, result.counts(), false, result.fastForward());
                 case Outcome.Replayed<Result>(byte[] receipt, CommitTimestamp commitTimestamp) ->
                         new MergeOutcome.Merged(
                                 commitTimestamp,
-                                IdempotencyRecord.decode(receipt, digest).counts(), true, Optional.empty());
+                                IdempotencyRecord.decode(receipt, digest).counts(),
+                                true,
+                                Optional.empty());
             };
         } catch (MergeAborted mergeAborted) {
             return mergeAborted.outcome();

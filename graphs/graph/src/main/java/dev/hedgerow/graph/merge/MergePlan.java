@@ -12,6 +12,7 @@ import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.graph.write.ChangeSetReader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,9 +45,9 @@ public final class MergePlan {
     private final List<StagedEntity> differing = new ArrayList<>();
 
     /** The rows of the other branch, if the target has not moved since the base. */
-private final Map<Ref, @Nullable Map<Integer, Object>> offered = new HashMap<>();
+    private final Map<Ref, @Nullable Map<Integer, Object>> offered = new HashMap<>();
 
-private long room;
+    private long room;
 
     MergePlan(
             MergeSides sides,
@@ -76,10 +77,10 @@ private long room;
     }
 
     /**
- * @param isUnmoved whether the target is the base, so that its rows need not be read twice
- * @throws TooLarge before much was read
- */
-void apply(Set<Ref> changed, boolean isUnmoved) {
+     * @param isUnmoved whether the target is the base, so that its rows need not be read twice
+     * @throws TooLarge before much was read
+     */
+    void apply(Set<Ref> changed, boolean isUnmoved) {
         if (schemas.readsWholeTypes()) {
             throw new TooLarge();
         }
@@ -96,9 +97,14 @@ void apply(Set<Ref> changed, boolean isUnmoved) {
             if (!Objects.equals(entry.before(), their)) {
                 differing.add(entry);
             }
-            if (isUnmoved) { offered.put(ref, their); }
-Map<Integer, Object> before = isUnmoved ? entry.before() : base.read(branchOverlay -> read(branchOverlay, ref));
-var row = sides.versions(ref, before, entry.before(), their);
+            if (isUnmoved) {
+                offered.put(ref, their);
+            }
+            Map<Integer, Object> before =
+                    isUnmoved
+                            ? entry.before()
+                            : base.read(branchOverlay -> read(branchOverlay, ref));
+            var row = sides.versions(ref, before, entry.before(), their);
             versions.put(ref, row);
             changeSet.set(entry, threeWayMerge.merge(row));
         }
@@ -133,9 +139,14 @@ var row = sides.versions(ref, before, entry.before(), their);
     }
 
     /** Whether a target that has not moved gets exactly the rows of the other branch. */
-boolean takesAll() { return changeSet.all().stream().allMatch(entry -> Objects.equals(entry.after(), offered.getOrDefault(entry.ref(), entry.before()))); }
+    boolean takesAll() {
+        return changeSet.all().stream()
+                .allMatch(entry ->
+                        Objects.equals(
+                                entry.after(), offered.getOrDefault(entry.ref(), entry.before())));
+    }
 
-private void keep(EdgeRef edge, Map<Integer, Object> values) {
+    private void keep(EdgeRef edge, Map<Integer, Object> values) {
         take(Sizes.of(edge.tuple()) + rowMapper.encode(edge, values).length);
         changeSet.set(ours.take(edge, LoadedRow.MERGE_PLACE), values);
     }

@@ -264,11 +264,16 @@ public final class Merger {
         private final ChangeSetReader reader;
         private final ThreeWayMerge threeWayMerge;
         private final KeptEdges keptEdges;
-        private final boolean isWholeBranch; private boolean keepsRows; private Optional<MergeOutcome.FastForward> fastForward = Optional.empty();
+        private final boolean isWholeBranch;
+        private boolean keepsRows;
+        private Optional<MergeOutcome.FastForward> fastForward = Optional.empty();
         private final Violations violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
 
         Attempt(Transaction tx, MergeRequest request, MergePreview.Page listing, Target target) {
-            this.tx = tx; isWholeBranch = request.source() == MergeRequest.Source.BRANCH && request.part().isEmpty(); into = target.branch();
+            this.tx = tx;
+            isWholeBranch =
+                    request.source() == MergeRequest.Source.BRANCH && request.part().isEmpty();
+            into = target.branch();
             ours = target.rows();
             oursAt = target.at();
             source =
@@ -300,10 +305,16 @@ public final class Merger {
             long bytesMax = graphContext.loads().transactionBytes();
             var plan = new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax);
             // A read of the head through the transaction would conflict with every writer.
-CommitTimestamp head = BranchOverlay.snapshot(graphContext.id(), into, tx).head();
-boolean isUnmoved = isWholeBranch && oursAt.equals(tx.stamp()) && rowMapper.schema().version() == into.schemaVersion() && source.base().isAt(head);
-plan.apply(changed, isUnmoved);
-if (isUnmoved && plan.takesAll()) { fastForward = Optional.of(new MergeOutcome.FastForward(head, source.commit())); }
+            CommitTimestamp head = BranchOverlay.snapshot(graphContext.id(), into, tx).head();
+            boolean isUnmoved =
+                    isWholeBranch
+                            && oursAt.equals(tx.stamp())
+                            && rowMapper.schema().version() == into.schemaVersion()
+                            && source.base().isAt(head);
+            plan.apply(changed, isUnmoved);
+            if (isUnmoved && plan.takesAll()) {
+                fastForward = Optional.of(new MergeOutcome.FastForward(head, source.commit()));
+            }
             keepsRows = plan.keepsRows();
             sides.findDroppedWrites(threeWayMerge.conflicts(), graphContext.loads());
             return changed;

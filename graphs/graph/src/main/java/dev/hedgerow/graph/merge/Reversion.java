@@ -87,7 +87,11 @@ public final class Reversion {
                                             graphContext,
                                             merge,
                                             digest,
-                                            tx -> new Attempt(tx, request, earlier).write(merge)),
+                                            tx ->
+                                                    new MergeCommit.Result(
+                                                            new Attempt(tx, request, earlier)
+                                                                    .write(merge),
+                                                            Optional.empty())),
                             () ->
                                     large.merge(
                                             merge,
@@ -184,7 +188,7 @@ public final class Reversion {
                             reader,
                             new ThreeWayMerge(sides, merge, violations, MergePreview.Page.FIRST),
                             graphContext.loads().transactionBytes())
-                    .apply(changed);
+                    .apply(changed, false);
         }
 
         private ChangeSetCommit checked() {

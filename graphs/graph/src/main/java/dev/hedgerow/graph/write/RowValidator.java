@@ -26,6 +26,7 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCheck.Mode;
@@ -537,10 +538,15 @@ public final class RowValidator {
         @Override
         public @Nullable Map<Integer, Object> onto(
                 @Nullable Map<Integer, Object> stored, Violations violations) {
-// A statement's row of an open graph is complete, and has neither defaults nor computed vectors.
-Change change = computed.orElse(null);
-if (change != null && OpenRow.isOpen(check.type()) && Objects.equals(stored, change.oldValues().orElse(null))) { return change.newValues().orElseThrow(); }
-if (op == RowOperation.INSERT || op == RowOperation.UPSERT) {
+            // A statement's row of an open graph is complete, and has neither defaults nor computed
+            // vectors.
+            Change change = computed.orElse(null);
+            if (change != null
+                    && OpenRow.isOpen(check.type())
+                    && Objects.equals(stored, change.oldValues().orElse(null))) {
+                return change.newValues().orElseThrow();
+            }
+            if (op == RowOperation.INSERT || op == RowOperation.UPSERT) {
                 return TypedRow.over(Map.of(), given);
             }
             return stored == null
