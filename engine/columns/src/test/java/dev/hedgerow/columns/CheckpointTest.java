@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -12,10 +13,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @SystemTier
@@ -63,6 +70,69 @@ class CheckpointTest {
             var damaged = new OpenStore(store, open.graph(), start(), environment);
             assertThat(damaged.run("main", SUM)).isEqualTo(expected);
             damaged.versions().endCheckpoints();
+        }
+    }
+
+    /** A clock whose sleeps end when the test says so. */
+    private record GatedClock(Clock machine, Semaphore begun, Semaphore ended) implements Clock {
+        @Override
+        public Instant instant() {
+            return machine.instant();
+        }
+
+        @Override
+        public long nanos() {
+            return machine.nanos();
+        }
+
+        @Override
+        public void sleep(Duration duration) {
+            begun.release();
+            ended.acquireUninterruptibly();
+        }
+
+        @Override
+        public boolean await(Lock lock, Condition condition, Duration max) {
+            return machine.await(lock, condition, max);
+        }
+    }
+
+    @Test
+    @LongTier
+    @Timeout(120)
+    void checkpointThatIsDueInAPauseIsWrittenAfterIt() {
+        var clock = new GatedClock(environment.clock(), new Semaphore(0), new Semaphore(0));
+        var versions =
+                new GraphVersions(
+                        new Environment(clock, environment.threads(), environment.random()),
+                        256 << 20,
+                        folder.resolve("graphs"));
+        try (Store store = Stores.open(folder.resolve("store"), environment)) {
+            var open = OpenStore.create(store, versions, "g", "");
+            Runnable grow =
+                    () -> {
+                        var _ = open.run("main", "UNWIND range(1, 9000) AS i CREATE (:N {i: i})");
+                        var _ = open.version("main");
+                    };
+            for (int i = 0; i < 12; i++) {
+                grow.run();
+            }
+            clock.begun().acquireUninterruptibly();
+            List<Path> first = files();
+
+            for (int i = 0; i < 3; i++) {
+                grow.run();
+            }
+            assertThat(files()).isEqualTo(first);
+            clock.ended().release();
+            clock.begun().acquireUninterruptibly();
+            versions.endCheckpoints();
+            clock.ended().release();
+
+            var restarted = new OpenStore(store, open.graph(), start(), environment);
+            assertThat(restarted.run("main", SUM)).isEqualTo(open.run("main", SUM));
+            assertThat(restarted.versions().statistics().scanned()).isZero();
+            assertThat(restarted.versions().statistics().derived()).isZero();
         }
     }
 }
