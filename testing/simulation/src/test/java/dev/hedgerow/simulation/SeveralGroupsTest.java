@@ -16,6 +16,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -146,7 +147,10 @@ final class SeveralGroupsTest {
         play(groups -> {
             groups.cluster().cutLog(groups.node(0), 2);
             increment(groups.store(2), 200);
-            var read = groups.call(() -> rowValues(groups.store(0), 0, 200));
+            var read =
+                    groups.call(() ->
+                            groups.store(0)
+                                    .transact(tx -> List.of(scanned(tx, 0), scanned(tx, 200))));
             groups.sleep(100);
             groups.cluster().repair();
             assertThat(read.await()).as("the acknowledged write").containsExactly(0L, 1L);
@@ -430,5 +434,12 @@ final class SeveralGroupsTest {
             groups.cluster().repair();
             assertThat(read.await()).as("the write to the new owner").containsExactly(2L);
         });
+    }
+
+    /** Unlike a point read of a recent write, a scan always uses the cursor. */
+    private static long scanned(Reader reader, int row) {
+        return reader.scan(KeyRange.single(ROWS.key(row)), 1, Reader.Direction.ASCENDING).stream()
+                .mapToLong(Transaction::counter)
+                .sum();
     }
 }

@@ -37,6 +37,11 @@ public final class WriteTail {
     /** For each write, the number of the one before it in its bucket. */
     private final long[] earlier = new long[WRITES_MAX];
 
+    /** The sizes and timestamps of the writes, so that forgetting one touches no cold object. */
+    private final int[] sizes = new int[WRITES_MAX];
+
+    private final long[] stamps = new long[WRITES_MAX];
+
     /** For each bucket, the number of its last write. */
     private final long[] buckets = new long[1 << BUCKET_BITS];
 
@@ -83,7 +88,9 @@ public final class WriteTail {
         highestUpTo[slot] = highest;
         earlier[slot] = buckets[bucket];
         buckets[bucket] = next++;
-        bytes += bytes(write);
+        stamps[slot] = write.stamp().value();
+        sizes[slot] = write.key().bytes().length + write.value().length;
+        bytes += sizes[slot];
         while (bytes > bytesMax) {
             forgetFirst();
         }
@@ -110,10 +117,10 @@ public final class WriteTail {
     }
 
     private void forgetFirst() {
-        Versioned oldest = write(first);
-        writes[slot(first++)] = null;
-        bytes -= bytes(oldest);
-        forgotten = Math.max(forgotten, oldest.stamp().value());
+        int slot = slot(first++);
+        writes[slot] = null;
+        bytes -= sizes[slot];
+        forgotten = Math.max(forgotten, stamps[slot]);
     }
 
     /** The version of the key at the timestamp; null if the tail does not know it. */
@@ -125,7 +132,7 @@ public final class WriteTail {
             long newest = forgotten;
             for (long at = buckets[bucket]; hasAfter(at, newest); at = earlier[slot(at)]) {
                 Versioned write = write(at);
-                if (isBetween(write, newest, moment) && write.key().equals(key)) {
+                if (isBetween(at, newest, moment) && write.key().equals(key)) {
                     found = write;
                     newest = write.stamp().value();
                 }
@@ -153,7 +160,7 @@ public final class WriteTail {
             var found = new TreeMap<Key, Versioned>();
             for (long at = next - 1; hasAfter(at, written.value()); at--) {
                 Versioned write = write(at);
-                if (isBetween(write, written.value(), moment) && range.contains(write.key())) {
+                if (isBetween(at, written.value(), moment) && range.contains(write.key())) {
                     found.merge(
                             write.key(),
                             write,
@@ -171,8 +178,9 @@ public final class WriteTail {
         return number >= first && highestUpTo[slot(number)] > stamp;
     }
 
-    private static boolean isBetween(Versioned write, long after, CommitTimestamp upTo) {
-        return write.stamp().value() > after && !write.stamp().isAfter(upTo);
+    private boolean isBetween(long number, long after, CommitTimestamp upTo) {
+        long stamp = stamps[slot(number)];
+        return stamp > after && stamp <= upTo.value();
     }
 
     private Versioned write(long number) {
@@ -185,9 +193,5 @@ public final class WriteTail {
 
     private static int bucket(Key key) {
         return (key.hashCode() * 0x9e3779b9) >>> (Integer.SIZE - BUCKET_BITS);
-    }
-
-    private static int bytes(Versioned write) {
-        return write.key().bytes().length + write.value().length;
     }
 }
