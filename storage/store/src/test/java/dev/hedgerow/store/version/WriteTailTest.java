@@ -26,11 +26,15 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class WriteTailTest {
     private static final Subspace SPACE = new Subspace(100, "test");
     private static final KeyRange LOG = KeyRange.below(SPACE, Tuple.of("log"));
+    private static final List<Key> ROWS =
+            IntStream.range(0, 4).mapToObj(row -> SPACE.key("row", row)).toList();
     private static final StoreOptions KEEPING = StoreOptions.DEFAULT.withPace(Duration.ofDays(9));
 
     private final Random random = new Random(Seeds.next());
@@ -110,7 +114,7 @@ final class WriteTailTest {
                     Key last = SPACE.key("log", after);
                     assertThat(texts(then.appended(last, after, LOG.to())))
                             .isEqualTo(texts(then.stream(LOG.after(last))));
-                    for (Key key : List.of(last, anyRow())) {
+                    for (Key key : Stream.concat(Stream.of(last), ROWS.stream()).toList()) {
                         assertThat(texts(then.get(key).stream().toList()))
                                 .isEqualTo(texts(then.stream(KeyRange.single(key))));
                     }
@@ -122,7 +126,7 @@ final class WriteTailTest {
     private void disturb(Store store, List<CommitTimestamp> commits) {
         CommitTimestamp commit = recent(commits);
         Key entry = SPACE.key("log", commit);
-        switch (random.nextInt(40)) {
+        switch (random.nextInt(25)) {
             case 0 -> change(store, tx -> tx.erase(entry, commit));
             case 1 ->
                     change(
@@ -161,7 +165,7 @@ final class WriteTailTest {
     }
 
     private Key anyRow() {
-        return SPACE.key("row", random.nextInt(4));
+        return ROWS.get(random.nextInt(ROWS.size()));
     }
 
     private CommitTimestamp recent(List<CommitTimestamp> commits) {
