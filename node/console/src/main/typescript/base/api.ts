@@ -1138,7 +1138,7 @@ export interface ImportProposal {
     losses: RowProblem[];
     /** The types whose rows are identified by their position in a file */
     positional: string[];
-    /** Files without rows */
+    /** Files without rows, and those for which the schema has no type */
     unused: string[];
     /** Cypher queries for the graph, the best ones first */
     queries: string[];

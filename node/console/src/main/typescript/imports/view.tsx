@@ -231,7 +231,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                         />
                     ))}
                     {proposal.unused.length > 0 && (
-                        <p className="muted">Left out, because they have no rows: {proposal.unused.join(", ")}</p>
+                        <p className="muted">Left out, for lack of rows or a type: {proposal.unused.join(", ")}</p>
                     )}
                     <div className="import-end">
                         {graph === undefined && (

@@ -176,7 +176,7 @@ public final class OpenValues {
 
         /** The names, in their order. */
         public List<String> names() {
-            return Collections.unmodifiableList(Arrays.asList(names));
+            return List.of(names);
         }
 
         @Override
@@ -293,6 +293,14 @@ public final class OpenValues {
      * Why a text cannot be a label, a relationship type or the name of a property; empty if it can.
      */
     public static Optional<String> problemOfName(String name) {
+        // Every name of every written row is checked, and nearly all are short and plain.
+        boolean isPlain = !name.isEmpty() && name.length() <= NAME_BYTES_MAX / 3;
+        for (int i = 0; isPlain && i < name.length(); i++) {
+            isPlain = name.charAt(i) > 0 && name.charAt(i) < Character.MIN_SURROGATE;
+        }
+        if (isPlain) {
+            return Optional.empty();
+        }
         if (name.isEmpty() || name.indexOf('\0') >= 0 || !JsonTree.isWellFormed(name)) {
             return Optional.of(
                     "a name cannot be empty, or contain a null character or an unpaired surrogate");

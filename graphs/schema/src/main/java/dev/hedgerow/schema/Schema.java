@@ -7,6 +7,7 @@ import dev.hedgerow.schema.language.SystemTypes;
 import dev.hedgerow.search.IndexOptions;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,6 +44,7 @@ public final class Schema {
     private final List<EmbeddedProperty> embedded;
     private final List<LabelRule> labelRules;
     private final Map<Boolean, Set<String>> indexed;
+    private final Map<Boolean, List<LabelRule>> labelConstraints;
 
     /**
      * Vectors that the node computes from a text property: an optional vector with {@code @embed},
@@ -135,6 +137,13 @@ public final class Schema {
                                         Collectors.flatMapping(
                                                 rule -> rule.properties().stream(),
                                                 Collectors.toSet())));
+        this.labelConstraints =
+                labelRules.stream()
+                        .filter(rule -> rule.kind().isConstraint())
+                        .sorted(Comparator.comparing(LabelRule::name))
+                        .collect(
+                                Collectors.partitioningBy(
+                                        LabelRule::isOfNodes, Collectors.toUnmodifiableList()));
     }
 
     /** The vectors that the node computes for the rows of a stored type. */
@@ -201,6 +210,14 @@ public final class Schema {
     /** The indexes, constraints and merge policies of an open graph; those of nodes first. */
     public List<LabelRule> labelRules() {
         return labelRules;
+    }
+
+    /**
+     * The rules that the nodes or relationships of an open graph can violate, by name. Indexes, of
+     * which there can be thousands, are none.
+     */
+    public List<LabelRule> labelConstraints(boolean ofNodes) {
+        return Objects.requireNonNull(labelConstraints.get(ofNodes));
     }
 
     /** The properties of an open graph that have an index for some label or type. */

@@ -158,7 +158,11 @@ final class ProposalText {
                                 .formatted(table.name(), String.join(", ", table.leftOut())));
             }
         }
-        proposal.unused().forEach(file -> notes.add(file + ": left out, it has no rows"));
+        proposal.unused()
+                .forEach(file ->
+                        notes.add(
+                                file
+                                        + ": left out, the schema has no type for it or it has no rows"));
         for (RowProblem problem : proposal.problems()) {
             if (problem.kind() != RowProblem.Kind.CREATED_NODE
                     || !implied.contains(problem.type())) {

@@ -5,13 +5,11 @@ import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +25,7 @@ final class OpenWriter implements GraphWriter {
     private final WritableOpenGraph graph;
     private final Schema schema;
     private final Ids ids;
-    private final Map<Boolean, List<LabelRule>> constraints;
+
     private final WrittenEntities written = new WrittenEntities();
     private OpenRow.@Nullable DerivedIds derived;
 
@@ -41,7 +39,6 @@ final class OpenWriter implements GraphWriter {
         this.graph = graph;
         this.schema = schema;
         this.ids = ids;
-        constraints = new HashMap<>();
     }
 
     WrittenEntities written() {
@@ -111,14 +108,6 @@ final class OpenWriter implements GraphWriter {
         written.put(isNode, (int) number, before, after);
     }
 
-    private List<LabelRule> constraints(boolean ofNodes) {
-        return constraints.computeIfAbsent(
-                ofNodes,
-                _ ->
-                        OpenRow.constraints(
-                                ofNodes ? schema.nodes().getFirst() : schema.edges().getFirst()));
-    }
-
     @Override
     public void expectNoAssignments() {
         assigns = false;
@@ -136,7 +125,8 @@ final class OpenWriter implements GraphWriter {
     public boolean compact() {
         for (boolean isNode : List.of(true, false)) {
             if (assigns
-                    && constraints(isNode).stream().anyMatch(rule -> rule.kind().isUnique())
+                    && schema.labelConstraints(isNode).stream()
+                            .anyMatch(rule -> rule.kind().isUnique())
                     && table(isNode).changed().values().stream()
                             .anyMatch(each -> each.id() == null)) {
                 return false;
@@ -208,7 +198,8 @@ final class OpenWriter implements GraphWriter {
     private UUID identify(boolean isNode, long number, boolean isMerged) {
         OpenEntity entity = table(isNode).entity((int) number);
         List<String> identity =
-                OpenRow.identity(constraints(isNode), entity.labels(), entity.properties());
+                OpenRow.identity(
+                        schema.labelConstraints(isNode), entity.labels(), entity.properties());
         if (identity.isEmpty() && isMerged) {
             identity = OpenRow.identity(entity.labels(), entity.properties().keySet());
         }

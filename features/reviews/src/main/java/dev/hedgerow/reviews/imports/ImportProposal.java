@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems rows that cannot be loaded as they are
  * @param losses the problems by which a load would drop or guess values
  * @param positional the types whose rows are identified by their position in a file
- * @param unused files without rows
+ * @param unused files without rows, and those for which the schema has no type
  * @param queries Cypher queries for the graph, the best ones first
  * @param samples the first rows of each file, for up to 200 files
  * @param graph in place of tables, for files that describe a graph

@@ -3255,7 +3255,7 @@ components:
         problems: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "Rows that cannot be loaded as they are"}
         losses: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "The problems by which a load would drop or guess values"}
         positional: {type: array, items: {type: string}, description: "The types whose rows are identified by their position in a file"}
-        unused: {type: array, items: {type: string}, description: "Files without rows"}
+        unused: {type: array, items: {type: string}, description: "Files without rows, and those for which the schema has no type"}
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
         samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file, for up to 200 files"}
         graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}
