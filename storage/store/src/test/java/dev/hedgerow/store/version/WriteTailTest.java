@@ -29,6 +29,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WriteTailTest {
     private static final Subspace SPACE = new Subspace(100, "test");
@@ -48,9 +50,10 @@ final class WriteTailTest {
     }
 
     /** Two groups apply their logs at different speeds. */
-    @Test
-    void tailKnowsTheRightVersionOrNone() {
-        var tail = new WriteTail(at(0), random.nextBoolean() ? 2_000 : 1 << 20);
+    @ParameterizedTest
+    @ValueSource(longs = {2_000, 1 << 20})
+    void tailKnowsTheRightVersionOrNone(long bytes) {
+        var tail = new WriteTail(at(0), bytes);
         var model = new HashMap<Key, TreeSet<Long>>();
         long[] clocks = {100, 101};
         int known = 0;
@@ -90,13 +93,12 @@ final class WriteTailTest {
     }
 
     /** Scans in ascending order use no cache. */
-    @Test
-    void readsEqualThoseOfTheStorage() {
+    @ParameterizedTest
+    @ValueSource(longs = {16_000, 1 << 20})
+    void readsEqualThoseOfTheStorage(long cacheBytes) {
         var commits = new ArrayList<CommitTimestamp>();
         try (var place = StoreKind.MEMORY.place();
-                Store store =
-                        place.open(
-                                KEEPING.withRecentBytes(random.nextBoolean() ? 16_000 : 1 << 20))) {
+                Store store = place.open(KEEPING.withRecentBytes(cacheBytes))) {
             for (int step = 0; step < Scale.of(5_000); step++) {
                 var _ =
                         store.transact(tx -> {
@@ -123,6 +125,34 @@ final class WriteTailTest {
         }
     }
 
+    @Test
+    void loadAndGarbageCollectionReachWhatWasJustWritten() {
+        Key key = ROWS.getFirst();
+        try (var place = StoreKind.MEMORY.place();
+                Store store = place.open(KEEPING)) {
+            change(store, tx -> tx.put(key, new byte[1]));
+            load(store, key);
+            try (var now = store.snapshot()) {
+                assertThat(now.get(key).orElseThrow().value()).as("loaded").hasSize(4);
+            }
+            change(store, tx -> tx.put(key, new byte[2]));
+            CommitTimestamp written = store.lastCommitted();
+            change(store, tx -> tx.discard(key, CommitTimestamp.ZERO));
+            var _ = store.versions().compact(KeyRange.all(SPACE), _ -> {});
+            try (var then = store.snapshot(KeyRange.all(SPACE), written)) {
+                assertThat(then.get(key)).as("discarded").isEmpty();
+            }
+        }
+    }
+
+    private static void load(Store store, Key key) {
+        try (BulkLoad load = store.bulkLoad(List.of(KeyRange.below(SPACE, Tuple.of("row"))))) {
+            load.put(key, new byte[4]);
+            load.finish();
+            change(store, tx -> tx.publish(load));
+        }
+    }
+
     private void disturb(Store store, List<CommitTimestamp> commits) {
         CommitTimestamp commit = recent(commits);
         Key entry = SPACE.key("log", commit);
@@ -142,16 +172,9 @@ final class WriteTailTest {
             case 4, 5 -> change(store, tx -> tx.delete(anyRow()));
             case 6 -> {
                 change(store, tx -> tx.discard(anyRow(), commit));
-                var _ = store.collect();
+                var _ = store.versions().compact(KeyRange.all(SPACE), _ -> {});
             }
-            case 7 -> {
-                try (BulkLoad load =
-                        store.bulkLoad(List.of(KeyRange.below(SPACE, Tuple.of("row"))))) {
-                    load.put(anyRow(), new byte[4]);
-                    load.finish();
-                    change(store, tx -> tx.publish(load));
-                }
-            }
+            case 7 -> load(store, anyRow());
             default -> {}
         }
     }
