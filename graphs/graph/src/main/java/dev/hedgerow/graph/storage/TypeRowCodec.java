@@ -12,6 +12,7 @@ import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCodec;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.TupleWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -146,11 +147,10 @@ public final class TypeRowCodec {
 
     /** The stored form of the result of a {@link RowCodec}. */
     public static byte[] stored(Tuple pairs) {
-        byte[] tuple = pairs.encode();
-        var row = new byte[1 + tuple.length];
-        row[0] = FORMAT;
-        System.arraycopy(tuple, 0, row, 1, tuple.length);
-        return row;
+        var row = new TupleWriter();
+        row.encoded(new byte[] {FORMAT}, 0, 1);
+        row.elements(pairs);
+        return row.bytes();
     }
 
     /** Whether the rows of the type have further entries: unique values or indexes. */

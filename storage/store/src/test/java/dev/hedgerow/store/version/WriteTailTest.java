@@ -97,6 +97,7 @@ final class WriteTailTest {
     @ValueSource(longs = {16_000, 1 << 20})
     void readsEqualThoseOfTheStorage(long cacheBytes) {
         var commits = new ArrayList<CommitTimestamp>();
+        int loaded = 0;
         try (var place = StoreKind.MEMORY.place();
                 Store store = place.open(KEEPING.withRecentBytes(cacheBytes))) {
             for (int step = 0; step < Scale.of(5_000); step++) {
@@ -119,10 +120,18 @@ final class WriteTailTest {
                     for (Key key : Stream.concat(Stream.of(last), ROWS.stream()).toList()) {
                         assertThat(texts(then.get(key).stream().toList()))
                                 .isEqualTo(texts(then.stream(KeyRange.single(key))));
+                        loaded +=
+                                then.get(key)
+                                                .filter(row ->
+                                                        Arrays.equals(row.value(), new byte[4]))
+                                                .isPresent()
+                                        ? 1
+                                        : 0;
                     }
                 }
             }
         }
+        assertThat(loaded).as("reads of loaded rows").isPositive();
     }
 
     @Test
