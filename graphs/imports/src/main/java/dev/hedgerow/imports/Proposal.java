@@ -5,6 +5,8 @@ import dev.hedgerow.imports.RowConversion.ConvertedRows;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.MappedTables;
 import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -67,6 +69,11 @@ public final class Proposal {
      */
     public static Proposal of(
             List<InputFile> files, Schema schema, ImportOptions options, Path folder) {
+        if (schema.isOpen()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Tables become the types of a typed graph, and this is an open graph. Import them into a new graph, or read them with LOAD CSV.");
+        }
         return of(
                 files,
                 options,

@@ -288,4 +288,18 @@ class ImportCommandTest {
         var _ = run("import", "synced", customers, "--sync", "--missing", "skip");
         assertThat(output()).contains("2 Customer deleted", "2 HasCustomer deleted");
     }
+
+    @Test
+    void tableForAnOpenGraphIsRefusedWithTheAlternatives() throws IOException {
+        assertThat(run("graph", "create", "bare")).as(this::output).isZero();
+
+        assertThat(
+                        run(
+                                "import",
+                                "bare",
+                                file("bare/people.csv", "id,mail\na,b\n").toString(),
+                                "--yes"))
+                .isNotZero();
+        assertThat(output()).contains("open graph", "LOAD CSV").doesNotContain("expected");
+    }
 }
