@@ -2,6 +2,8 @@ package dev.hedgerow.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
@@ -9,6 +11,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,5 +102,30 @@ class FastForwardTest {
         open.versions().adopt(open.graph(), "main", merged);
 
         assertThat(open.run("main", "MATCH (n {k: 4}) RETURN n.v")).hasToString("[[null]]");
+    }
+
+    @Test
+    void commitOnARecreatedBranchDoesNotHideWhatThatInherits() {
+        open.graph().createBranch(CreateBranch.of("again", "ann"));
+        var writable = new WritableVersion(open.version("again"), environment);
+        var _ =
+                TestEngine.run(
+                        new Cypher(environment)
+                                .prepare("CREATE (:New {k: 9})", open.version("again").data()),
+                        writable.data(),
+                        Map.of());
+        WritableVersion.Changes changes = writable.finish();
+        var _ = open.run("main", "MATCH (n {k: 4}) SET n.v = 4");
+        open.graph().deleteBranch("again");
+        open.graph().createBranch(CreateBranch.of("again", "ann"));
+
+        open.versions()
+                .adopt(
+                        open.graph(),
+                        "again",
+                        changes.version(),
+                        open.commit("again", changes).orThrow());
+
+        assertThat(open.run("again", "MATCH (n {k: 4}) RETURN n.v")).hasToString("[[4]]");
     }
 }

@@ -4,16 +4,22 @@ import static dev.hedgerow.database.Failures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.database.host.Access;
+import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.schema.Blob;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +29,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -357,5 +365,51 @@ final class SessionTest {
         assertThat(notes.search("", row.vector("v"), 1).hits())
                 .extracting(hit -> ((NodeValue) hit.entity()).property("id"))
                 .containsExactly(1L);
+    }
+
+    @Test
+    void commitDoesNotReachABranchThatWasCreatedAgainAfterItsLastCheck() {
+        Session shop = db.createGraph("shop");
+        Session draft = shop.createBranch("draft");
+        var program = new Program(db.engine(), DatabaseOptions.DEFAULT);
+        var isArmed = new AtomicBoolean();
+        // This is the last call before the store's transaction.
+        InvocationHandler racing =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("commitKey") && isArmed.getAndSet(false)) {
+                        shop.deleteBranch("draft");
+                        var _ = shop.createBranch("draft");
+                    }
+                    return method.invoke(program, arguments);
+                };
+        var access =
+                (Access)
+                        Proxy.newProxyInstance(
+                                Access.class.getClassLoader(),
+                                new Class<?>[] {Access.class},
+                                racing);
+        var settings =
+                new CheckedTransaction.Settings(
+                        false,
+                        false,
+                        false,
+                        Optional.empty(),
+                        Optional.empty(),
+                        new Cancellation());
+
+        try (var tx =
+                new CheckedTransaction(
+                        db.engine(),
+                        access,
+                        shop.graph(),
+                        new ViewAddress.Head("draft"),
+                        settings)) {
+            var _ = tx.run("CREATE (:Late)", Map.of(), Duration.ofMinutes(1));
+            isArmed.set(true);
+
+            assertThatThrownBy(() -> tx.commit(Duration.ofMinutes(1)))
+                    .hasMessageContaining("deleted and created again");
+        }
+        assertThat(count(draft)).isZero();
     }
 }

@@ -90,13 +90,24 @@ public final class GraphView implements AutoCloseable {
         return lineage;
     }
 
-    /** Whether {@link #commit} is the branch's first one after an earlier head of it. */
-    public boolean follows(CommitTimestamp head) {
-        Layer own = branchOverlay.layers().getFirst();
-        return !own.reader()
-                .appended(own.space().commit(head), head, own.space().commit(commit()))
-                .iterator()
-                .hasNext();
+    /**
+     * Whether no commit of the branch or its ancestors lies between an earlier one and {@link
+     * #commit}.
+     */
+    public boolean follows(CommitTimestamp earlier) {
+        for (Layer layer : branchOverlay.layers()) {
+            if (layer.reader().stamp().isAfter(earlier)
+                    && layer.reader()
+                            .appended(
+                                    layer.space().commit(earlier),
+                                    earlier,
+                                    layer.space().commit(commit()))
+                            .iterator()
+                            .hasNext()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Opens the state at which the branch of {@link #commit} was forked. It must not be main. */

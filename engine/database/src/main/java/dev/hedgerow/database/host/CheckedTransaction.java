@@ -389,7 +389,11 @@ public final class CheckedTransaction implements AutoCloseable {
         }
         try {
             return new CommitCondition(
-                            graph.id(), tx -> access.confirmCommit(tx, graph, at.toString()))
+                            graph.id(),
+                            tx -> {
+                                dependencies.checkBranch(tx);
+                                access.confirmCommit(tx, graph, at.toString());
+                            })
                     .during(work);
         } catch (HedgerowException e) {
             throw e.failure() == Failure.CANCELLED

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Reader;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -53,9 +54,17 @@ public final class Dependencies {
                 throw conflict(
                         "An erasure has changed the graph '%s'".formatted(graph.entry().name()));
             }
-            branch.ifPresent(own ->
-                    requireSame(own, graph.findBranch(now, own.name()).map(Branch::created)));
+            checkBranch(now);
         }
+    }
+
+    /**
+     * The part of {@link #check} that a commit repeats in its transaction, because it names its
+     * branch.
+     */
+    void checkBranch(Reader reader) {
+        branch.ifPresent(
+                own -> requireSame(own, graph.findBranch(reader, own.name()).map(Branch::created)));
     }
 
     /** {@link #check} for rows in memory. They outlast a move, until an erasure follows it. */

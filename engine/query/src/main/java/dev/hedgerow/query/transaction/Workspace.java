@@ -368,7 +368,6 @@ public final class Workspace implements AutoCloseable {
         if (writes.size() == 0) {
             return nothingToCommit();
         }
-        Signature signed = signature.get();
         var isFirst = new AtomicBoolean(true);
         // only a new schema, or the store's coarser conflicts, make a further attempt succeed
         return Optional.of(
@@ -377,6 +376,9 @@ public final class Workspace implements AutoCloseable {
                                 branch,
                                 limit,
                                 _ -> {
+                                    // It also ends the attempts of a transaction whose branch or
+                                    // caller is gone.
+                                    Signature signed = signature.get();
                                     prepareCommit(isFirst.getAndSet(false), limit.deadline());
                                     return attempt(signed, commit -> commit);
                                 }));
