@@ -61,13 +61,22 @@ final class EventLoopRequestTest {
     void dataOutsideOfMemoryIsReadOnABlockingThread() throws IOException {
         assumeFalse(TestStores.isReplicated(), "a follower reads on a thread");
         assertThat(ask("PutItem", PUT + "}")).isEqualTo("{}");
+        // the store keeps its last megabyte of writes in memory
+        for (int i = 0; i < 4; i++) {
+            String large =
+                    PUT.replace("'a'", "'large" + i + "'")
+                            .replace("{'N':'1'}", "{'S':'" + "x".repeat(300_000) + "'}");
+            assertThat(ask("PutItem", large + "}")).isEqualTo("{}");
+        }
+        testServer.begun.set(0);
+        testServer.asked.set(0);
         testServer.disk.cold(true);
         assertThat(ask("GetItem", KEY + "}")).contains("'n':{'N':'1'}");
-        assertThat(testServer.begun.get()).isEqualTo(2);
-        assertThat(testServer.asked.get()).isEqualTo(3);
+        assertThat(testServer.begun.get()).isEqualTo(1);
+        assertThat(testServer.asked.get()).isEqualTo(2);
         // the data is in memory then
         assertThat(ask("GetItem", KEY + "}")).contains("'n':{'N':'1'}");
-        assertThat(testServer.asked.get()).isEqualTo(4);
+        assertThat(testServer.asked.get()).isEqualTo(3);
         String other = KEY.replace("'a'", "'b'");
         assertThat(
                         ask(
@@ -76,7 +85,7 @@ final class EventLoopRequestTest {
                                         + ",'UpdateExpression':'ADD n :n',"
                                         + "'ExpressionAttributeValues':{':n':{'N':'7'}},'ReturnValues':'ALL_NEW'}"))
                 .contains("'n':{'N':'7'}");
-        assertThat(testServer.asked.get()).isEqualTo(6);
+        assertThat(testServer.asked.get()).isEqualTo(5);
         testServer.disk.cold(false);
     }
 
