@@ -33,8 +33,7 @@ final class FloorBench implements Benchmark {
     private static final String CREATE =
             "UNWIND $ids AS id CREATE (:Item {id: id, name: 'item ' + id, count: 0}),"
                     + " (:Text {id: id, count: 0, vector: [i IN range(1, 384) | rand()]})";
-    private static final String UPDATE =
-            "UNWIND $ids AS id MATCH (n:%s {id: id}) SET n.count = n.count + 1";
+
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private record Workload(String name, String label, int rows, int commits) {}
@@ -64,7 +63,9 @@ final class FloorBench implements Benchmark {
                             new Workload("one row", "Item", 1, 2_000),
                             new Workload("500 rows", "Item", 500, 50),
                             new Workload("200 rows with a vector", "Text", 200, 30))) {
-                String cypher = UPDATE.formatted(each.label());
+                String cypher =
+                        "UNWIND $ids AS id MATCH (n:%s {id: id}) SET n.count = n.count + 1"
+                                .formatted(each.label());
                 Runnable statement =
                         () ->
                                 node.write(
@@ -98,8 +99,8 @@ final class FloorBench implements Benchmark {
             var next = commits.iterator();
             floors.add(Cost.of(commits.size(), () -> replay(floor, next.next())));
         }
-        Cost ours = Collections.min(statements, Comparator.comparing(Cost::micros));
-        Cost least = Collections.min(floors, Comparator.comparing(Cost::micros));
+        Cost ours = Collections.min(statements, Comparator.comparingDouble(Cost::micros));
+        Cost least = Collections.min(floors, Comparator.comparingDouble(Cost::micros));
         report.line(
                 "%s: %,.0f µs of CPU for a statement, %,.0f µs for its floor (%.1fx); of these in the sequencer %,.0f and %,.0f µs",
                 workload.name(),

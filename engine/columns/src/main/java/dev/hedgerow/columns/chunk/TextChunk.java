@@ -57,9 +57,10 @@ public final class TextChunk extends Chunk {
 
     @Override
     public boolean hasValueOf(Chunk other, int row) {
-        return other instanceof TextChunk texts && has(row) && other.has(row)
-                ? matches(row, texts.utf8, texts.from(row), texts.to(row))
-                : super.hasValueOf(other, row);
+        if (other instanceof TextChunk texts && has(row) && other.has(row)) {
+            return matches(row, texts.utf8, texts.from(row), texts.to(row));
+        }
+        return super.hasValueOf(other, row);
     }
 
     @Override
