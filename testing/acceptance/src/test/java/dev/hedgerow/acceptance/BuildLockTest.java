@@ -63,7 +63,9 @@ final class BuildLockTest {
 
     @AfterEach
     void stop() {
-        started.forEach(BuildLockTest::kill);
+        // A command that outlived the holder would get the lock, and write into the clone while
+        // that is deleted.
+        started.reversed().forEach(BuildLockTest::kill);
     }
 
     private void script(String name, String text) throws IOException {
