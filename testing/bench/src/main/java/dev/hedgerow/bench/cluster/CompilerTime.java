@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The processor time of the JIT compilers of some processes, from Linux's {@code /proc}.
+ * The CPU time of the JIT compilers of some processes, from Linux's {@code /proc}.
  *
  * @param nanos by the folder of each thread
  */
