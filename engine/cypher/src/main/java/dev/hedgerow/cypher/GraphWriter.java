@@ -18,10 +18,14 @@ public interface GraphWriter {
     /** Promises that the statement sets no property or label of an entity after its creation. */
     default void expectNoAssignments() {}
 
-    /** The properties of an entity, which a change of it keeps in memory; none if it is deleted. */
-    default Map<String, Object> held(boolean isNode, long number) {
-        return Map.of();
-    }
+    /** How many entities this writer has created, changed or deleted. */
+    long writtenEntities();
+
+    /**
+     * The {@linkplain ValueSizes bytes} of the values that it has written, without those that it
+     * has replaced in its buffer.
+     */
+    long writtenBytes();
 
     /**
      * Moves the buffered changes into the graph's compact form, if that frees their memory.
@@ -74,8 +78,7 @@ public interface GraphWriter {
     /**
      * Assigns some properties of a node or relationship, and keeps the others.
      *
-     * @param assigned null removes a property; the writer can replace the values by their stored
-     *     form
+     * @param assigned null removes a property
      */
     void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned);
 

@@ -24,6 +24,7 @@ public final class MemoryGraph implements GraphData, GraphWriter {
     private final Map<Long, String> deletedRelationships = new LinkedHashMap<>();
     private final List<SchemaRule> rules = new ArrayList<>();
     private long next;
+    private long writtenBytes;
 
     private record Node(Set<String> labels, Map<String, Object> properties, List<Long> links) {}
 
@@ -305,7 +306,18 @@ public final class MemoryGraph implements GraphData, GraphWriter {
     }
 
     @Override
+    public long writtenEntities() {
+        return next;
+    }
+
+    @Override
+    public long writtenBytes() {
+        return writtenBytes;
+    }
+
+    @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
+        properties.forEach((_, value) -> writtenBytes += ValueSizes.of(value));
         nodes.put(
                 next,
                 new Node(new TreeSet<>(labels), new TreeMap<>(properties), new ArrayList<>()));
@@ -315,6 +327,7 @@ public final class MemoryGraph implements GraphData, GraphWriter {
     @Override
     public long createRelationship(
             String type, long source, long target, Map<String, Object> properties) {
+        properties.forEach((_, value) -> writtenBytes += ValueSizes.of(value));
         Node from = node(source);
         Node to = node(target);
         relationships.put(next, new Relationship(type, source, target, new TreeMap<>(properties)));
@@ -335,7 +348,13 @@ public final class MemoryGraph implements GraphData, GraphWriter {
     public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
         Map<String, Object> properties =
                 isNode ? node(number).properties : relationship(number).properties;
-        assigned.forEach((name, value) -> properties.compute(name, (_, _) -> value));
+        assigned.forEach((name, value) ->
+                properties.compute(
+                        name,
+                        (_, old) -> {
+                            writtenBytes += ValueSizes.of(value) - ValueSizes.of(old);
+                            return value;
+                        }));
     }
 
     @Override

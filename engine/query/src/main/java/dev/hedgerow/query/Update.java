@@ -176,10 +176,6 @@ final class Update {
         var answer =
                 QueryAnswer.of(changes.version(), call, query, rows, (clock.nanos() - begun) / 1e6);
         return new Draft.Executed<>(
-                new Result(answer, summary, rows.bytes()),
-                changes,
-                summary.writes().merged(),
-                summary.writes().bytes() + rows.bytes(),
-                summary.writes().saved());
+                new Result(answer, summary, rows.bytes()), changes, summary.writes(), rows.bytes());
     }
 }

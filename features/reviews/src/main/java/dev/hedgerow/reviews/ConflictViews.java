@@ -67,7 +67,7 @@ final class ConflictViews {
             // no schema tells the type of an open graph's value, so it is tagged
             case Object any
                     when isOpen
-                            && Values.toJson(new OpenValues.ByName(Map.of("", any)), true)
+                            && Values.toJson(OpenValues.ByName.of(Map.of("", any)), true)
                                     instanceof Map<?, ?> tagged ->
                     tagged.get("");
             default -> Values.toJson(value, false);

@@ -2,10 +2,13 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.schema.ColumnView;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One changed node or edge of a commit. */
@@ -28,6 +31,47 @@ public sealed interface Change {
             case OfNode node -> node.after().map(Node::values);
             case OfEdge edge -> edge.after().map(Edge::values);
         };
+    }
+
+    /**
+     * The change without a {@link ColumnView}, so that it keeps no version of the graph in memory.
+     */
+    default Change decoded() {
+        return switch (this) {
+            case OfNode node -> {
+                UnaryOperator<Node> copy =
+                        old ->
+                                new Node(
+                                        old.type(),
+                                        old.key(),
+                                        decoded(old.values(), true),
+                                        old.version());
+                yield new OfNode(
+                        kind(), node.key(), node.before().map(copy), node.after().map(copy));
+            }
+            case OfEdge edge -> {
+                UnaryOperator<Edge> copy =
+                        old ->
+                                new Edge(
+                                        old.type(),
+                                        old.from(),
+                                        old.to(),
+                                        old.key(),
+                                        decoded(old.values(), false),
+                                        old.version());
+                yield new OfEdge(
+                        kind(), edge.key(), edge.before().map(copy), edge.after().map(copy));
+            }
+        };
+    }
+
+    private static Map<Integer, Object> decoded(Map<Integer, Object> values, boolean isNode) {
+        if (values instanceof ColumnView<Integer> view) {
+            return view.decoded();
+        }
+        return values.get(OpenRow.PROPERTIES) instanceof ColumnView
+                ? OpenRow.of(values).decoded().values(isNode)
+                : values;
     }
 
     /** Approximate bytes in memory: the key, the objects around the values, and both states. */

@@ -150,7 +150,10 @@ public record LabelRule(
 
     /** What one row violates, without regard to other rows. */
     public Optional<Violation> violation(OpenRow row, String place) {
-        for (String property : row.labels().contains(label) ? properties : List.<String>of()) {
+        for (String property :
+                kind != Kind.UNIQUENESS && row.labels().contains(label)
+                        ? properties
+                        : List.<String>of()) {
             Object value = row.properties().get(property);
             if (value == null && (kind == Kind.KEY || kind == Kind.EXISTENCE)) {
                 return Optional.of(

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -100,6 +101,11 @@ public record OpenRow(
             case List<?> list -> (List<String>) List.copyOf(list);
             case null, default -> List.of();
         };
+    }
+
+    /** The row apart from the columns that may have its properties. */
+    public OpenRow decoded() {
+        return new OpenRow(id, labels, identity, properties.decoded());
     }
 
     /** The values by number. */
@@ -187,11 +193,11 @@ public record OpenRow(
      * has; else empty.
      */
     public static List<String> identity(
-            List<LabelRule> constraints, Collection<String> labels, Map<String, ?> properties) {
+            List<LabelRule> constraints, Collection<String> labels, Predicate<String> hasProperty) {
         for (LabelRule rule : constraints) {
             if (rule.kind().isUnique()
                     && labels.contains(rule.label())
-                    && properties.keySet().containsAll(rule.properties())) {
+                    && rule.properties().stream().allMatch(hasProperty)) {
                 return identity(List.of(rule.label()), rule.properties());
             }
         }
@@ -264,7 +270,7 @@ public record OpenRow(
             String name = part.substring(Math.min(1, part.length()));
             if (part.startsWith(":")
                     ? labels.contains(name) != other.labels.contains(name)
-                    : !Objects.equals(properties.get(name), other.properties.get(name))) {
+                    : !ColumnView.agree(properties, other.properties, name)) {
                 return false;
             }
         }

@@ -2,6 +2,8 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.schema.value.TupleConverter;
+import dev.hedgerow.store.TupleWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -71,50 +73,142 @@ public final class OpenValues {
      * The properties of an entity, sorted by name. Immutable, and shared from a statement to its
      * commit.
      */
-    public static final class ByName extends AbstractMap<String, Object> {
-        public static final ByName EMPTY = new ByName(Map.of());
+    public abstract static class ByName extends AbstractMap<String, Object> {
+        public static final ByName EMPTY = of(Map.of());
 
-        private final String[] names;
-        private final Object[] values;
+        /** Only a {@link ColumnView} extends this class. */
+        protected ByName() {}
 
-        public ByName(Map<String, ?> properties) {
-            names = properties.keySet().toArray(new String[0]);
+        /** The properties themselves if they have this form. */
+        public static ByName of(Map<String, ?> properties) {
+            if (properties instanceof ByName sorted) {
+                return sorted;
+            }
+            String[] names = properties.keySet().toArray(new String[0]);
             Arrays.sort(names);
-            values = new Object[names.length];
+            var values = new Object[names.length];
             Arrays.setAll(values, i -> Objects.requireNonNull(properties.get(names[i])));
-        }
-
-        private ByName(String[] names, Object[] values) {
-            this.names = names;
-            this.values = values;
+            return new Decoded(names, values);
         }
 
         /** The first entries of two arrays, whose names are sorted and distinct. */
-        public static ByName ofSorted(String[] names, Object[] values, int size) {
-            return new ByName(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
+        public static Decoded ofSorted(String[] names, Object[] values, int size) {
+            return new Decoded(Arrays.copyOf(names, size), Arrays.copyOf(values, size));
         }
 
-        /** These properties after assignments; null removes one. */
-        public ByName with(Map<String, ? extends @Nullable Object> assigned) {
-            String[] changed = assigned.keySet().toArray(new String[0]);
-            Arrays.sort(changed);
-            var allNames = new String[names.length + changed.length];
-            var allValues = new Object[allNames.length];
-            int size = 0;
-            for (int old = 0, next = 0; old < names.length || next < changed.length; ) {
-                int order =
-                        old == names.length
-                                ? 1
-                                : next == changed.length ? -1 : names[old].compareTo(changed[next]);
-                String name = order <= 0 ? names[old] : changed[next];
-                Object value = order < 0 ? values[old] : assigned.get(changed[next++]);
-                old += order <= 0 ? 1 : 0;
-                if (value != null) {
-                    allNames[size] = name;
-                    allValues[size++] = value;
+        /** The properties with all their values in memory. */
+        public abstract Decoded decoded();
+
+        /** The names, in their order. */
+        public abstract List<String> names();
+
+        /** Appends each name and its value as they are stored. */
+        public void write(TupleWriter out) {
+            forEach((name, value) -> {
+                out.element(name);
+                write(value, out);
+            });
+        }
+
+        /** Appends one value as it is stored. */
+        protected static void write(Object value, TupleWriter out) {
+            out.element(TupleConverter.openElement(value));
+        }
+
+        /** The same names with other values; no copy if the function returns its arguments. */
+        @SuppressWarnings("ReferenceEquality")
+        public final ByName map(BiFunction<String, Object, Object> change) {
+            Decoded all = decoded();
+            Object[] changed = all.values;
+            for (int i = 0; i < changed.length; i++) {
+                Object value = change.apply(all.names[i], all.values[i]);
+                if (value != all.values[i]) {
+                    changed = changed == all.values ? changed.clone() : changed;
+                    changed[i] = value;
                 }
             }
-            return ofSorted(allNames, allValues, size);
+            return changed == all.values ? all : new Decoded(all.names, changed);
+        }
+
+        @Override
+        public int size() {
+            return names().size();
+        }
+
+        @Override
+        public boolean containsKey(@Nullable Object name) {
+            return get(name) != null;
+        }
+
+        @Override
+        public final List<Object> values() {
+            return Collections.unmodifiableList(Arrays.asList(decoded().values));
+        }
+
+        @Override
+        public final void forEach(BiConsumer<? super String, ? super Object> action) {
+            Decoded all = decoded();
+            for (int i = 0; i < all.names.length; i++) {
+                action.accept(all.names[i], all.values[i]);
+            }
+        }
+
+        @Override
+        public final Set<Entry<String, Object>> entrySet() {
+            Decoded all = decoded();
+            return new AbstractSet<>() {
+                @Override
+                public int size() {
+                    return all.size();
+                }
+
+                @Override
+                public Iterator<Entry<String, Object>> iterator() {
+                    return new Iterator<>() {
+                        private int next;
+
+                        @Override
+                        public boolean hasNext() {
+                            return next < all.size();
+                        }
+
+                        @Override
+                        public Entry<String, Object> next() {
+                            if (!hasNext()) {
+                                throw new NoSuchElementException();
+                            }
+                            return Map.entry(all.name(next), all.value(next++));
+                        }
+                    };
+                }
+            };
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            if (!(other instanceof ByName sorted)) {
+                return super.equals(other);
+            }
+            Decoded own = decoded();
+            Decoded others = sorted.decoded();
+            return Arrays.equals(own.names, others.names)
+                    && Arrays.equals(own.values, others.values);
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
+    }
+
+    /** Properties in two arrays. */
+    public static final class Decoded extends ByName {
+        private final String[] names;
+        private final Object[] values;
+
+        private Decoded(String[] names, Object[] values) {
+            this.names = names;
+            this.values = values;
         }
 
         /** The name at a position in the order of the names. */
@@ -128,27 +222,13 @@ public final class OpenValues {
         }
 
         @Override
-        public List<Object> values() {
-            return Collections.unmodifiableList(Arrays.asList(values));
+        public Decoded decoded() {
+            return this;
         }
 
-        /** The properties themselves if they have this form. */
-        public static ByName of(Map<String, ?> properties) {
-            return properties instanceof ByName sorted ? sorted : new ByName(properties);
-        }
-
-        /** The same names with other values; this object if the function returns its arguments. */
-        @SuppressWarnings("ReferenceEquality")
-        public ByName map(BiFunction<String, Object, Object> change) {
-            Object[] changed = values;
-            for (int i = 0; i < names.length; i++) {
-                Object value = change.apply(names[i], values[i]);
-                if (value != values[i]) {
-                    changed = changed == values ? values.clone() : changed;
-                    changed[i] = value;
-                }
-            }
-            return changed == values ? this : new ByName(names, changed);
+        @Override
+        public List<String> names() {
+            return List.of(names);
         }
 
         @Override
@@ -160,65 +240,6 @@ public final class OpenValues {
         public @Nullable Object get(@Nullable Object name) {
             int at = name instanceof String ? Arrays.binarySearch(names, name) : -1;
             return at < 0 ? null : values[at];
-        }
-
-        @Override
-        public boolean containsKey(@Nullable Object name) {
-            return get(name) != null;
-        }
-
-        @Override
-        public void forEach(BiConsumer<? super String, ? super Object> action) {
-            for (int i = 0; i < names.length; i++) {
-                action.accept(names[i], values[i]);
-            }
-        }
-
-        /** The names, in their order. */
-        public List<String> names() {
-            return List.of(names);
-        }
-
-        @Override
-        public Set<Entry<String, Object>> entrySet() {
-            return new AbstractSet<>() {
-                @Override
-                public int size() {
-                    return names.length;
-                }
-
-                @Override
-                public Iterator<Entry<String, Object>> iterator() {
-                    return new Iterator<>() {
-                        private int next;
-
-                        @Override
-                        public boolean hasNext() {
-                            return next < names.length;
-                        }
-
-                        @Override
-                        public Entry<String, Object> next() {
-                            if (!hasNext()) {
-                                throw new NoSuchElementException();
-                            }
-                            return Map.entry(names[next], values[next++]);
-                        }
-                    };
-                }
-            };
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof ByName sorted
-                    ? Arrays.equals(names, sorted.names) && Arrays.equals(values, sorted.values)
-                    : super.equals(other);
-        }
-
-        @Override
-        public int hashCode() {
-            return super.hashCode();
         }
     }
 

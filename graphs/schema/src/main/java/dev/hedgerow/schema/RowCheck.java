@@ -192,6 +192,33 @@ public final class RowCheck {
         return withSizes(values, place, violations);
     }
 
+    /**
+     * Whether a row that a statement has changed surely passes {@link #checkTyped}, which has the
+     * problems of the others. It reads only changed values that have a rule.
+     *
+     * @param before null for a new row
+     */
+    public boolean accepts(@Nullable Map<Integer, Object> before, Map<Integer, Object> after) {
+        for (PropertyValidator validator : columns.values()) {
+            Integer number = validator.property().number();
+            boolean isValid =
+                    after.containsKey(number)
+                            ? !validator.hasRules()
+                                    || (before != null && ColumnView.agree(before, after, number))
+                                    || validator.accepts(Objects.requireNonNull(after.get(number)))
+                            : validator.property().nullable();
+            if (!isValid) {
+                return false;
+            }
+        }
+        return (!hasLargeValues
+                        || sizeMax(after instanceof ColumnView<Integer> ? after : after.values())
+                                <= ROW_BYTES_MAX)
+                && (before != null
+                        || key.size() < 2
+                        || keyBytes(keyOf(after)) <= KeyCodec.BYTES_MAX);
+    }
+
     private Outcome withSizes(
             Map<Integer, @Nullable Object> values, String place, List<Violation> violations) {
         if (violations.isEmpty() && hasLargeValues && sizeMax(values.values()) > ROW_BYTES_MAX) {
@@ -271,7 +298,8 @@ public final class RowCheck {
                     case null -> 0;
                     case String text -> 4L * text.length();
                     case Long _, UUID _ -> 0;
-                    case OpenValues.ByName properties -> {
+                    case ColumnView<?> view -> 4 * view.bytes();
+                    case OpenValues.Decoded properties -> {
                         long bytes = 0;
                         for (int i = 0; i < properties.size(); i++) {
                             bytes +=
@@ -302,7 +330,7 @@ public final class RowCheck {
         };
     }
 
-    private List<Object> keyOf(Map<Integer, @Nullable Object> values) {
+    private List<Object> keyOf(Map<Integer, ? extends @Nullable Object> values) {
         var parts = new ArrayList<Object>();
         for (PropertyValidator propertyValidator : key) {
             Object value = values.get(propertyValidator.property().number());
@@ -313,8 +341,12 @@ public final class RowCheck {
         return parts;
     }
 
+    private int keyBytes(List<Object> values) {
+        return KeyCodec.encode(type.key(), values).encode().length;
+    }
+
     private void keySize(List<Object> values, String place, List<Violation> violations) {
-        int bytes = KeyCodec.encode(type.key(), values).encode().length;
+        int bytes = keyBytes(values);
         if (bytes > KeyCodec.BYTES_MAX) {
             violations.add(
                     new Violation(

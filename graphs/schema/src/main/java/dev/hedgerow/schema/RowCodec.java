@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.value.PropertyValues;
 import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.TupleWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,19 +34,27 @@ public final class RowCodec {
      *     with a filler, which a null replaces
      */
     public Tuple encode(Map<Integer, ? extends @Nullable Object> values) {
-        List<@Nullable Object> elements = new ArrayList<>(2 * values.size());
+        var out = new TupleWriter();
+        write(values, out);
+        return Tuple.decode(out.bytes());
+    }
+
+    /** Appends the elements of {@link #encode}. */
+    public void write(Map<Integer, ? extends @Nullable Object> values, TupleWriter out) {
         for (Property property : byNumber) {
-            int number = property.number();
-            Object value = values.get(number);
-            if (value != null) {
-                elements.add(number);
-                elements.add(TupleConverter.element(value));
-            } else if (property.filler().isPresent()) {
-                elements.add(number);
-                elements.add(null);
+            Object value = values.get(property.number());
+            if (value == null && property.filler().isEmpty()) {
+                continue;
+            }
+            out.integer(property.number());
+            if (value instanceof OpenValues.ByName properties) {
+                out.beginNested();
+                properties.write(out);
+                out.endNested();
+            } else {
+                out.element(value == null ? null : TupleConverter.element(value));
             }
         }
-        return Tuple.ofAll(elements);
     }
 
     /** Encodes typed values after their names, for digests. Nothing decodes the result. */

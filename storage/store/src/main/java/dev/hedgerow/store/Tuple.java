@@ -63,28 +63,25 @@ public final class Tuple implements Comparable<Tuple> {
     /** Normalizes the elements in place, and returns a tuple that owns the array. */
     private static Tuple normal(@Nullable Object[] own) {
         for (int i = 0; i < own.length; i++) {
-            Object element = own[i];
-            if (!(element instanceof String
-                    || element instanceof Long
-                    || element instanceof Tuple)) {
-                own[i] = normal(element);
-            }
+            own[i] = normal(own[i]);
         }
         return new Tuple(own);
     }
 
-    private static @Nullable Object normal(@Nullable Object element) {
-        return switch (element) {
-            case null -> null;
-            case Integer i -> (long) i;
-            case Short s -> (long) s;
-            case BigInteger big when big.bitLength() < Long.SIZE -> big.longValue();
-            case Boolean _, byte[] _, String _, Long _, BigInteger _, Double _ -> element;
-            case UUID _, CommitTimestamp _, Tuple _, CommitStamp _ -> element;
-            default ->
-                    throw new IllegalArgumentException(
-                            "not a tuple element: " + element.getClass());
-        };
+    static @Nullable Object normal(@Nullable Object element) {
+        return element instanceof String || element instanceof Long || element instanceof Tuple
+                ? element
+                : switch (element) {
+                    case null -> null;
+                    case Integer i -> (long) i;
+                    case Short s -> (long) s;
+                    case BigInteger big when big.bitLength() < Long.SIZE -> big.longValue();
+                    case Boolean _, byte[] _, BigInteger _, Double _ -> element;
+                    case UUID _, CommitTimestamp _, CommitStamp _ -> element;
+                    default ->
+                            throw new IllegalArgumentException(
+                                    "not a tuple element: " + element.getClass());
+                };
     }
 
     public Tuple with(@Nullable Object... more) {

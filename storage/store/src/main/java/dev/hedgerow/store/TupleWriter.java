@@ -42,7 +42,7 @@ public final class TupleWriter {
 
     /** Appends an element of one of the types that a {@link Tuple} holds. */
     public void element(@Nullable Object element) {
-        out.element(element);
+        out.element(Tuple.normal(element));
     }
 
     /** Appends a range of what another writer has encoded. */

@@ -253,7 +253,7 @@ final class Neo4jImport {
     private static Object properties(Entity entity) {
         return Objects.requireNonNull(
                 Values.toJson(
-                        new OpenValues.ByName(entity.asMap(value -> stored(value.asObject()))),
+                        OpenValues.ByName.of(entity.asMap(value -> stored(value.asObject()))),
                         false));
     }
 

@@ -18,6 +18,8 @@ public abstract sealed class Chunk
     /** Bytes of an object with an array, without its elements. */
     static final int HEADER = 48;
 
+    private static final int NUMBER_BYTES = 10;
+
     private final long @Nullable [] nulls;
     private @Nullable Zone zone;
 
@@ -88,6 +90,11 @@ public abstract sealed class Chunk
     /** Approximate bytes in memory, without shared dictionaries. */
     public final long bytes() {
         return HEADER + arrayBytes() + (nulls == null ? 0 : 16 + 8L * nulls.length);
+    }
+
+    /** The approximate bytes of the value of a row that is not null. It reads no file. */
+    public long bytes(int row) {
+        return NUMBER_BYTES;
     }
 
     abstract long arrayBytes();

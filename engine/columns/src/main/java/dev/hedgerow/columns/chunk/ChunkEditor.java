@@ -2,10 +2,7 @@ package dev.hedgerow.columns.chunk;
 
 import dev.hedgerow.columns.chunk.ChunkBuilder.Form;
 import dev.hedgerow.kernel.HeapSize;
-import java.util.Collection;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +22,10 @@ public record ChunkEditor(@Nullable Form form, Dictionary dictionary) {
     /**
      * Sets some values of one chunk.
      *
-     * @param changes in the form of storage, sorted by the row in the column
      * @return by how many bytes the chunks in memory have grown
      */
-    public long set(
-            Paged.Editor<Chunk> chunks, int number, Map<Integer, @Nullable Object> changes) {
+    public long set(Paged.Editor<Chunk> chunks, ChunkPatch changes) {
+        int number = changes.number();
         Object old = chunks.entry(number);
         Object next = old instanceof CachedChunk<?> cached ? patched(cached, changes) : null;
         if (next == null) {
@@ -47,42 +43,37 @@ public record ChunkEditor(@Nullable Form form, Dictionary dictionary) {
 
     /** Null if the patch would be too large. */
     @SuppressWarnings("unchecked")
-    private @Nullable PatchedChunk patched(
-            CachedChunk<?> old, Map<Integer, @Nullable Object> changes) {
+    private @Nullable PatchedChunk patched(CachedChunk<?> old, ChunkPatch changes) {
         StoredChunk<Chunk> base =
                 old instanceof PatchedChunk patched ? patched.base() : (StoredChunk<Chunk>) old;
-        var all = new TreeMap<Integer, @Nullable Object>();
-        if (old instanceof PatchedChunk patched) {
-            all.putAll(patched.changes());
-        }
-        all.putAll(changes);
+        ChunkPatch all =
+                old instanceof PatchedChunk patched ? changes.over(patched.changes()) : changes;
         long bytes = 0;
-        for (Object value : all.values()) {
-            bytes += PATCH_ENTRY_BYTES + HeapSize.of(value);
+        for (int i = 0; i < all.size(); i++) {
+            bytes += PATCH_ENTRY_BYTES + HeapSize.of(all.value(i));
         }
         return bytes < base.bytes() / PATCH_SHARE ? new PatchedChunk(base, all, bytes, this) : null;
     }
 
-    Chunk changed(Chunk old, Map<Integer, @Nullable Object> changes) {
+    Chunk changed(Chunk old, ChunkPatch changes) {
         if (old instanceof ObjectChunk objects && old.rows() > 0) {
             return objects.with(changes);
         }
         boolean coded =
                 (old.rows() == 0 || old instanceof CodeChunk) && dictionary.size() < CODES_MAX;
-        var builder =
-                new ChunkBuilder(
-                        form == null ? form(old, changes.values()) : form, dictionary, coded);
-        for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
-            builder.copy(old, change.getKey() & Chunk.MASK);
-            builder.add(change.getValue());
+        var builder = new ChunkBuilder(form == null ? form(old, changes) : form, dictionary, coded);
+        for (int i = 0; i < changes.size(); i++) {
+            builder.copy(old, changes.place(i));
+            builder.add(changes.value(i));
         }
         builder.copy(old, old.rows());
         return builder.build();
     }
 
-    private static Form form(Chunk old, Collection<@Nullable Object> values) {
+    private static Form form(Chunk old, ChunkPatch changes) {
         Form common = old.rows() == 0 ? null : old.form();
-        for (Object value : values) {
+        for (int i = 0; i < changes.size(); i++) {
+            Object value = changes.value(i);
             if (value != null) {
                 common = common == null || common == Form.of(value) ? Form.of(value) : Form.OBJECT;
             }

@@ -37,6 +37,11 @@ public final class CodeChunk extends Chunk {
     }
 
     @Override
+    public long bytes(int row) {
+        return 2L + dictionary.utf8(codes[row]).length;
+    }
+
+    @Override
     long arrayBytes() {
         return 4L * codes.length;
     }

@@ -2,8 +2,6 @@ package dev.hedgerow.columns.chunk;
 
 import dev.hedgerow.kernel.HeapSize;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -52,20 +50,16 @@ public final class ObjectChunk extends Chunk {
         return nulls;
     }
 
-    /**
-     * A changed copy, which does not look at the other values.
-     *
-     * @param changes by the row in the column
-     */
-    ObjectChunk with(Map<Integer, @Nullable Object> changes) {
-        int rows = Math.max(values.length, (Collections.max(changes.keySet()) & MASK) + 1);
+    /** A changed copy, which does not look at the other values. */
+    ObjectChunk with(ChunkPatch changes) {
+        int rows = Math.max(values.length, changes.place(changes.size() - 1) + 1);
         @Nullable Object[] next = Arrays.copyOf(values, rows);
         long bytes = valueBytes;
         long overflow = overflowBytes;
         boolean staysText = isText;
-        for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
-            int row = change.getKey() & MASK;
-            Object value = change.getValue();
+        for (int i = 0; i < changes.size(); i++) {
+            int row = changes.place(i);
+            Object value = changes.value(i);
             bytes += resident(value) - resident(next[row]);
             overflow -= overflow(next[row]);
             staysText &= value == null || value instanceof String;
@@ -114,6 +108,13 @@ public final class ObjectChunk extends Chunk {
                         && objects.values[row] instanceof OverflowValue stored
                         && own.hasPlaceOf(stored))
                 || super.hasValueOf(other, row);
+    }
+
+    @Override
+    public long bytes(int row) {
+        return values[row] instanceof OverflowValue stored
+                ? stored.bytes()
+                : HeapSize.of(values[row]);
     }
 
     @Override

@@ -1,8 +1,5 @@
 package dev.hedgerow.columns.chunk;
 
-import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
-
 /**
  * A chunk in a file with a few later changes, which are merged into it when it is read (Héman et
  * al., "Positional Update Handling in Column Stores", SIGMOD 2010). So changes that are scattered
@@ -10,18 +7,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class PatchedChunk extends CachedChunk<Chunk> {
     private final StoredChunk<Chunk> base;
-    private final NavigableMap<Integer, @Nullable Object> changes;
+    private final ChunkPatch changes;
     private final long changeBytes;
     private final ChunkEditor editor;
 
-    /**
-     * @param changes values in the form of storage, by the row in the column; not modified
-     */
     PatchedChunk(
-            StoredChunk<Chunk> base,
-            NavigableMap<Integer, @Nullable Object> changes,
-            long changeBytes,
-            ChunkEditor editor) {
+            StoredChunk<Chunk> base, ChunkPatch changes, long changeBytes, ChunkEditor editor) {
         this.base = base;
         this.changes = changes;
         this.changeBytes = changeBytes;
@@ -32,7 +23,7 @@ final class PatchedChunk extends CachedChunk<Chunk> {
         return base;
     }
 
-    NavigableMap<Integer, @Nullable Object> changes() {
+    ChunkPatch changes() {
         return changes;
     }
 

@@ -64,6 +64,11 @@ public final class TextChunk extends Chunk {
     }
 
     @Override
+    public long bytes(int row) {
+        return 2L + to(row) - from(row);
+    }
+
+    @Override
     long arrayBytes() {
         return 16 + utf8.length + 4L * ends.length;
     }

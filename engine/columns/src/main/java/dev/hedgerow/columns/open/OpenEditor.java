@@ -1,17 +1,18 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -46,9 +47,7 @@ final class OpenEditor {
     }
 
     boolean isEmpty() {
-        return nodes.changed().isEmpty()
-                && relationships.changed().isEmpty()
-                && retired.changed().isEmpty();
+        return nodes.isEmpty() && relationships.isEmpty() && retired.isEmpty();
     }
 
     int addNode(OpenEntity node) {
@@ -110,10 +109,7 @@ final class OpenEditor {
         if (change.key().type().equals(OpenRow.RETIRED)) {
             setRetired(id(change.key().key()), change.after().isPresent());
         } else if (change.key().type().equals(OpenRow.NODE)) {
-            put(
-                    true,
-                    nodes.find(id(change.key().key())),
-                    change.after().map(node -> OpenEntity.of(OpenRow.of(node.values()), -1, -1)));
+            put(true, nodes.find(id(change.key().key())), change, -1, -1);
         }
     }
 
@@ -131,10 +127,11 @@ final class OpenEditor {
                                         && old.nodes()
                                                 .id(stored.target(each))
                                                 .equals(id(key.to())));
-        put(false, row, change.after().map(this::entity));
-    }
-
-    private OpenEntity entity(Edge edge) {
+        if (change.after().isEmpty()) {
+            put(false, row, change, -1, -1);
+            return;
+        }
+        Edge edge = change.after().get();
         int source = nodes.find(id(edge.from()));
         int target = nodes.find(id(edge.to()));
         if (source < 0 || target < 0) {
@@ -142,18 +139,33 @@ final class OpenEditor {
                     Failure.CORRUPT,
                     "The stored %s names a node that does not exist".formatted(edge.entity()));
         }
-        return OpenEntity.of(OpenRow.of(edge.values()), source, target);
+        put(false, row, change, source, target);
     }
 
     private static UUID id(List<Object> key) {
         return (UUID) key.getLast();
     }
 
-    private void put(boolean isNode, int row, Optional<OpenEntity> after) {
-        if (row >= 0) {
-            table(isNode).set(row, after.orElseGet(() -> table(isNode).entity(row).deleted()));
-        } else if (after.isPresent()) {
-            var _ = isNode ? addNode(after.get()) : addRelationship(after.get());
+    /**
+     * @param row -1 if the table lacks the entity
+     */
+    private void put(boolean isNode, int row, Change change, int source, int target) {
+        OpenTableEditor table = table(isNode);
+        OpenRow after = change.newValues().map(OpenRow::of).orElse(null);
+        if (after == null) {
+            if (row >= 0) {
+                table.set(row, table.entity(row).deleted());
+            }
+            return;
+        }
+        var entity =
+                new OpenEntity(after.id(), after.labels(), after.identity(), source, target, false);
+        OpenValues.ByName properties = OpenValueMapper.visible(after.properties());
+        if (row < 0) {
+            table.properties().add(isNode ? addNode(entity) : addRelationship(entity), properties);
+        } else {
+            table.set(row, entity);
+            table.properties().replace(row, properties);
         }
     }
 

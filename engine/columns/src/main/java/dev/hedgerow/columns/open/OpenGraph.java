@@ -40,7 +40,7 @@ public final class OpenGraph implements GraphData {
 
     /** What the id of a node was derived from; see {@link OpenRow}. */
     public List<String> identity(long node) {
-        return tables.nodes().identity((int) node);
+        return new OpenTable.Identities(tables.nodes()).of((int) node);
     }
 
     OpenTables tables() {

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.table.KeyIndex;
 import dev.hedgerow.columns.table.OpenValueMapper;
@@ -16,13 +17,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
@@ -99,8 +97,8 @@ final class OpenSink implements ColumnSink {
 
     /** What was added to a table. */
     private static final class Batch {
-        private final PropertyColumns.Editor properties;
-        private final NavigableMap<Integer, @Nullable Object> identities = new TreeMap<>();
+        private final PropertyEditor properties;
+        private final ColumnPatch identities = new ColumnPatch();
 
         /** In the order of {@link OpenTable.Fixed#all}; nodes have no ends. */
         private final List<Paged.Editor<int[]>> fixed;
@@ -108,7 +106,7 @@ final class OpenSink implements ColumnSink {
         private long bytes;
 
         Batch(OpenTable table) {
-            properties = new PropertyColumns.Editor(table.properties());
+            properties = new PropertyEditor(table.properties());
             fixed = table.fixed().all().stream().map(Paged::edit).toList();
         }
     }
@@ -192,7 +190,7 @@ final class OpenSink implements ColumnSink {
         labelSet.clear();
         int row = add(cluster(code), code);
         if (!properties.isEmpty()) {
-            batch.properties.set(row, Collections.emptyMap(), properties);
+            batch.properties.add(row, properties);
             properties.clear();
         }
         if (!identity.isEmpty()) {
@@ -276,9 +274,7 @@ final class OpenSink implements ColumnSink {
         return new OpenTable(
                 table.layout(),
                 OpenTable.Fixed.of(batch.fixed.stream().map(Paged.Editor::build).toList()),
-                batch.identities.isEmpty()
-                        ? table.identities()
-                        : table.identities().with(batch.identities, () -> {}),
+                table.identities().with(batch.identities, () -> {}),
                 batch.properties.build(() -> {}),
                 table.index());
     }

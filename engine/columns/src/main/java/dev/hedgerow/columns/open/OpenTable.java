@@ -166,16 +166,9 @@ record OpenTable(
         return fixed.targets().get(row, 0);
     }
 
-    OpenEntity entity(int row) {
-        boolean isNode = fixed.sources().chunks().size() == 0;
-        return new OpenEntity(
-                id(row),
-                layout.labels().names(code(row) < 0 ? ~code(row) : code(row)),
-                identity(row),
-                properties.of(row),
-                isNode ? -1 : source(row),
-                isNode ? -1 : target(row),
-                code(row) < 0);
+    List<String> labelList(int row) {
+        int code = code(row);
+        return layout.labels().names(code < 0 ? ~code : code);
     }
 
     static long hash(UUID id) {
@@ -379,9 +372,25 @@ record OpenTable(
         return String.join("\0", identity);
     }
 
-    List<String> identity(int row) {
-        return identities.get(row) instanceof String parts
-                ? List.of(parts.split("\0", -1))
-                : List.of();
+    /** Reads identities. Consecutive rows often have the same. Confined to one thread. */
+    static final class Identities {
+        private final Column column;
+        private String joined = "";
+        private List<String> parts = List.of();
+
+        Identities(OpenTable table) {
+            column = table.identities();
+        }
+
+        List<String> of(int row) {
+            if (!(column.get(row) instanceof String text)) {
+                return List.of();
+            }
+            if (!text.equals(joined)) {
+                joined = text;
+                parts = List.of(text.split("\0", -1));
+            }
+            return parts;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.table.KeyIndex;
 import java.util.Arrays;
@@ -8,11 +9,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the changes of a table. A new entity has its row at once. Used by one thread, and not
@@ -29,13 +27,8 @@ final class OpenTableEditor {
     private final Map<String, int[]> chunks;
     private final Map<String, Integer> nextRows = new HashMap<>();
 
-    /** The old states of changed rows, as far as they were decoded for the change. */
-    private final Map<Integer, OpenEntity> replaced = new HashMap<>();
-
-    /** The last row that was decoded: an update reads its entity more than once. */
-    private @Nullable OpenEntity decoded;
-
-    private int decodedRow = -1;
+    private final OpenTable.Identities identities;
+    private final PropertyEditor properties;
 
     /** The labels that were encoded last: most rows of a statement have the same. */
     private List<String> lastLabels = List.of();
@@ -50,9 +43,19 @@ final class OpenTableEditor {
         chunks = new LinkedHashMap<>(old.layout().chunks());
         counts = old.layout().counts().clone();
         nextChunk = old.chunks();
+        identities = new OpenTable.Identities(old);
+        properties = new PropertyEditor(old.properties());
     }
 
-    /** The changed entities by row, in the order of their first changes. */
+    boolean isEmpty() {
+        return changed.isEmpty() && properties.isEmpty();
+    }
+
+    PropertyEditor properties() {
+        return properties;
+    }
+
+    /** The new, relabelled and deleted entities by row, in the order of their first changes. */
     Map<Integer, OpenEntity> changed() {
         return changed;
     }
@@ -60,14 +63,20 @@ final class OpenTableEditor {
     /** The state of a row, also if it has not changed. */
     OpenEntity entity(int row) {
         OpenEntity known = changed.get(row);
-        if (known != null) {
-            return known;
-        }
-        if (decoded == null || decodedRow != row) {
-            decoded = old.entity(row);
-            decodedRow = row;
-        }
-        return decoded;
+        return known != null
+                ? known
+                : new OpenEntity(
+                        old.id(row),
+                        old.labelList(row),
+                        identities.of(row),
+                        hasEnds ? old.source(row) : -1,
+                        hasEnds ? old.target(row) : -1,
+                        old.code(row) < 0);
+    }
+
+    List<String> identity(int row) {
+        OpenEntity known = changed.get(row);
+        return known == null ? identities.of(row) : known.identity();
     }
 
     UUID id(int row) {
@@ -131,9 +140,7 @@ final class OpenTableEditor {
 
     void set(int row, OpenEntity entity) {
         OpenEntity before = changed.put(row, entity);
-        if (decoded != null && decodedRow == row) {
-            replaced.put(row, decoded);
-        }
+
         if (before != null ? !before.isDeleted() : old.exists(row)) {
             counts[before != null ? code(before.labels()) : old.code(row)]--;
         }
@@ -149,25 +156,17 @@ final class OpenTableEditor {
 
     /** The table with the changes. All entities must have ids. */
     OpenTable build(Runnable check) {
-        if (changed.isEmpty()) {
+        if (isEmpty()) {
             return old;
         }
-        var properties = new PropertyColumns.Editor(old.properties());
-        var identities = new TreeMap<Integer, @Nullable Object>();
+        var newIdentities = new ColumnPatch();
         KeyIndex.Editor index = old.index().edit();
         changed.forEach((row, entity) -> {
             if ((row & Chunk.MASK) == 0) {
                 check.run();
             }
-            OpenEntity before =
-                    !old.isAssigned(row)
-                            ? null
-                            : Objects.requireNonNullElseGet(
-                                    replaced.get(row), () -> old.entity(row));
-            properties.set(
-                    row, before == null ? Map.of() : before.properties(), entity.properties());
-            if (!entity.identity().equals(before == null ? List.of() : before.identity())) {
-                identities.put(
+            if (!entity.identity().equals(identities.of(row))) {
+                newIdentities.put(
                         row,
                         entity.identity().isEmpty() ? null : OpenTable.joined(entity.identity()));
             }
@@ -180,16 +179,16 @@ final class OpenTableEditor {
         return new OpenTable(
                 new OpenTable.Layout(old.layout().labels(), counts, chunks),
                 fixed(),
-                identities.isEmpty() ? old.identities() : old.identities().with(identities, check),
+                old.identities().with(newIdentities, check),
                 properties.build(check),
                 index.build());
     }
 
     private OpenTable.Fixed fixed() {
-        var codes = new TreeMap<Integer, int[]>();
-        var ids = new TreeMap<Integer, int[]>();
-        var sources = new TreeMap<Integer, int[]>();
-        var targets = new TreeMap<Integer, int[]>();
+        var codes = new ColumnPatch();
+        var ids = new ColumnPatch();
+        var sources = new ColumnPatch();
+        var targets = new ColumnPatch();
         changed.forEach((row, entity) -> {
             int code = code(entity.labels()) ^ (entity.isDeleted() ? -1 : 0);
             boolean isNew = !old.isAssigned(row);
@@ -209,7 +208,7 @@ final class OpenTableEditor {
         OpenTable.Fixed before = old.fixed();
         RowIntegers allCodes = before.codes().with(codes);
         Paged.Editor<int[]> present = before.present().edit();
-        codes.keySet().stream()
+        Arrays.stream(codes.sortedRows())
                 .map(row -> row >>> Chunk.SHIFT)
                 .distinct()
                 .forEach(chunk -> present.set(chunk, distinct(allCodes.chunk(chunk))));

@@ -12,9 +12,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,9 @@ final class OpenWriter implements GraphWriter {
 
     private Runnable check = () -> {};
     private boolean assigns = true;
+
+    /** The bytes of the values that the tables have already. */
+    private long appliedBytes;
 
     OpenWriter(WritableOpenGraph graph, Schema schema, Ids ids) {
         this.graph = graph;
@@ -65,14 +69,9 @@ final class OpenWriter implements GraphWriter {
         }
     }
 
-    /**
-     * @param old the value that the property has, which is valid already
-     */
-    private static Object stored(String name, Object value, @Nullable Object old) {
+    private static Object stored(String name, Object value) {
         try {
-            return old != null && value.equals(old)
-                    ? old
-                    : OpenValueMapper.visible(OpenValueMapper.typed(value));
+            return OpenValueMapper.visible(OpenValueMapper.typed(value));
         } catch (IllegalArgumentException e) {
             throw CypherError.INVALID_PROPERTY_TYPE.of(
                     "The property '%s' cannot be %s.".formatted(name, e.getMessage()));
@@ -93,19 +92,26 @@ final class OpenWriter implements GraphWriter {
             long source,
             long target,
             Map<String, Object> properties) {
-        OpenValues.ByName stored =
-                OpenValues.ByName.of(properties).map((name, value) -> stored(name, value, null));
-        checkNames(labels, stored.names());
-        var entity =
-                new OpenEntity(null, labels, List.of(), stored, (int) source, (int) target, false);
-        int row = graph.pending().add(isNode, entity);
-        written.put(isNode, row, null, entity);
+        checkNames(labels, List.of());
+        int row =
+                graph.pending()
+                        .add(
+                                isNode,
+                                new OpenEntity(
+                                        null,
+                                        labels,
+                                        List.of(),
+                                        (int) source,
+                                        (int) target,
+                                        false));
+        written.add(isNode, row);
+        properties.forEach((name, value) -> set(isNode, row, name, stored(name, value)));
         return row;
     }
 
-    private void put(boolean isNode, long number, OpenEntity before, OpenEntity after) {
-        graph.pending().set(isNode, (int) number, after);
-        written.put(isNode, (int) number, before, after);
+    private void set(boolean isNode, int row, String name, @Nullable Object value) {
+        checkNames(List.of(), List.of(name));
+        graph.pending().set(isNode, row, name, value);
     }
 
     @Override
@@ -114,10 +120,13 @@ final class OpenWriter implements GraphWriter {
     }
 
     @Override
-    public Map<String, Object> held(boolean isNode, long number) {
-        return table(isNode).exists((int) number)
-                ? table(isNode).entity((int) number).properties()
-                : Map.of();
+    public long writtenEntities() {
+        return written.size();
+    }
+
+    @Override
+    public long writtenBytes() {
+        return appliedBytes + table(true).properties().bytes() + table(false).properties().bytes();
     }
 
     /** Not while a new entity can still get the unique values from which its id is derived. */
@@ -133,7 +142,7 @@ final class OpenWriter implements GraphWriter {
             }
         }
         var _ = graph.apply();
-        written.forgetStates();
+        written.compact();
         return true;
     }
 
@@ -160,7 +169,7 @@ final class OpenWriter implements GraphWriter {
     @Override
     public long mergeNode(Set<String> labels, Map<String, Object> properties) {
         long node = createNode(labels, properties);
-        var _ = identify(true, node, true);
+        var _ = identify(true, node, properties);
         return node;
     }
 
@@ -168,7 +177,7 @@ final class OpenWriter implements GraphWriter {
     public long mergeRelationship(
             String type, long source, long target, Map<String, Object> properties) {
         long relationship = createRelationship(type, source, target, properties);
-        var _ = identify(false, relationship, true);
+        var _ = identify(false, relationship, properties);
         return relationship;
     }
 
@@ -176,12 +185,13 @@ final class OpenWriter implements GraphWriter {
     UUID id(boolean isNode, long number) {
         OpenEntity changed = graph.changed(isNode, number);
         return changed != null && changed.id() == null
-                ? identify(isNode, number, false)
+                ? identify(isNode, number, null)
                 : table(isNode).id((int) number);
     }
 
-    /** Gives all new entities ids. */
-    void assignIds() {
+    /** Gives all new entities ids, before the buffer moves into the tables. */
+    void beforeApply() {
+        appliedBytes = writtenBytes();
         for (boolean isNode : List.of(true, false)) {
             for (int row : List.copyOf(table(isNode).changed().keySet())) {
                 if ((row & Chunk.MASK) == 0) {
@@ -193,27 +203,56 @@ final class OpenWriter implements GraphWriter {
     }
 
     /**
-     * @param isMerged whether the entity is a pattern of {@code MERGE}, with nothing set yet
+     * @param pattern the properties of a {@code MERGE} that has just created the entity; else null
      */
-    private UUID identify(boolean isNode, long number, boolean isMerged) {
+    private UUID identify(boolean isNode, long number, @Nullable Map<String, Object> pattern) {
         OpenEntity entity = table(isNode).entity((int) number);
+        PropertyEditor properties = table(isNode).properties();
         List<String> identity =
                 OpenRow.identity(
-                        schema.labelConstraints(isNode), entity.labels(), entity.properties());
-        if (identity.isEmpty() && isMerged) {
-            identity = OpenRow.identity(entity.labels(), entity.properties().keySet());
+                        schema.labelConstraints(isNode),
+                        entity.labels(),
+                        name -> properties.get((int) number, name) != null);
+        if (identity.isEmpty() && pattern != null) {
+            var names = new ArrayList<String>();
+            pattern.forEach((name, _) -> names.add(name));
+            identity = OpenRow.identity(entity.labels(), names);
         }
         UUID id =
                 identity.isEmpty() || entity.isDeleted()
                         ? null
-                        : free(isNode, entity.identified(null, identity).row(), ends(entity));
+                        : free(
+                                isNode,
+                                identityOf(isNode, (int) number, entity.identified(null, identity)),
+                                ends(entity));
         OpenEntity identified =
                 id == null
                         ? entity.identified(ids.uuid(), List.of())
                         : entity.identified(id, OpenRow.incarnated(identity, incarnation()));
         table(isNode).set((int) number, identified);
-        written.put(isNode, (int) number, null, identified);
         return identified.knownId();
+    }
+
+    /**
+     * The row of an entity with only the properties of its identity, and the nil UUID if it has no
+     * id yet.
+     */
+    private OpenRow identityOf(boolean isNode, int row, OpenEntity entity) {
+        var all = new TreeMap<String, Object>();
+        for (String part : entity.identity()) {
+            Object value =
+                    part.startsWith(".")
+                            ? table(isNode).properties().get(row, part.substring(1))
+                            : null;
+            if (value != null) {
+                all.put(part.substring(1), OpenValueMapper.typedAgain(value));
+            }
+        }
+        return new OpenRow(
+                Objects.requireNonNullElse(entity.id(), new UUID(0, 0)),
+                entity.labels(),
+                entity.identity(),
+                OpenValues.ByName.of(all));
     }
 
     /**
@@ -250,14 +289,37 @@ final class OpenWriter implements GraphWriter {
         return null;
     }
 
-    private void change(boolean isNode, long number, UnaryOperator<OpenEntity> change) {
-        var _ = graph.read(isNode, number);
-        OpenEntity before = table(isNode).entity((int) number);
-        OpenEntity after = change.apply(before);
-        if (!before.identity().isEmpty() && before.row().losesIdentityTo(after.row())) {
-            retire(before.knownId());
+    /**
+     * Makes a change, and retires the entity's id if the values from which it was derived are
+     * others afterwards.
+     */
+    private void change(boolean isNode, int row, char kind, String name, Runnable change) {
+        if (!isPart(table(isNode).identity(row), kind, name)) {
+            change.run();
+            return;
         }
-        put(isNode, number, before, after);
+        OpenRow before = identityOf(isNode, row, table(isNode).entity(row));
+        change.run();
+        if (before.losesIdentityTo(identityOf(isNode, row, table(isNode).entity(row)))) {
+            retire(before.id());
+        }
+    }
+
+    private static boolean isPart(List<String> identity, char kind, String name) {
+        for (String part : identity) {
+            if (part.length() == name.length() + 1
+                    && part.charAt(0) == kind
+                    && part.endsWith(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private int beginChange(boolean isNode, long number) {
+        var _ = graph.read(isNode, number);
+        written.add(isNode, (int) number);
+        return (int) number;
     }
 
     private void retire(UUID id) {
@@ -269,45 +331,42 @@ final class OpenWriter implements GraphWriter {
 
     @Override
     public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
-        change(
-                isNode,
-                number,
-                old -> {
-                    assigned.replaceAll((name, value) ->
-                            value == null ? null : stored(name, value, old.properties().get(name)));
-                    checkNames(List.of(), assigned.keySet());
-                    return old.with(old.labels(), old.properties().with(assigned));
-                });
+        int row = beginChange(isNode, number);
+        assigned.forEach((name, value) -> {
+            Object old = table(isNode).properties().get(row, name);
+            Object next = value == null || value.equals(old) ? value : stored(name, value);
+            if (!Objects.equals(next, old)) {
+                change(isNode, row, '.', name, () -> set(isNode, row, name, next));
+            }
+        });
     }
 
     @Override
     public void addLabels(long node, Set<String> labels) {
-        change(
-                true,
-                node,
-                old -> {
-                    var all = new ArrayList<>(old.labels());
-                    for (String label : labels) {
-                        if (!old.labels().contains(label)) {
-                            all.add(label);
-                        }
-                    }
-                    checkNames(all, List.of());
-                    return old.with(List.copyOf(all), old.properties());
-                });
+        relabel(node, labels, true);
     }
 
     @Override
     public void removeLabels(long node, Set<String> labels) {
-        change(
-                true,
-                node,
-                old ->
-                        old.with(
-                                old.labels().stream()
-                                        .filter(label -> !labels.contains(label))
-                                        .toList(),
-                                old.properties()));
+        relabel(node, labels, false);
+    }
+
+    private void relabel(long node, Set<String> labels, boolean adds) {
+        int row = beginChange(true, node);
+        for (String label : labels) {
+            if (graph.labels(node).contains(label) != adds) {
+                OpenEntity old = table(true).entity(row);
+                var all = new ArrayList<>(old.labels());
+                var _ = adds ? all.add(label) : all.remove(label);
+                checkNames(all, List.of());
+                change(
+                        true,
+                        row,
+                        ':',
+                        label,
+                        () -> graph.pending().set(true, row, old.with(List.copyOf(all))));
+            }
+        }
     }
 
     @Override
@@ -324,10 +383,12 @@ final class OpenWriter implements GraphWriter {
         if (table(isNode).exists((int) number)) {
             graph.log().add(isNode, (int) number);
             OpenEntity entity = table(isNode).entity((int) number);
-            if (!entity.identity().isEmpty() && derived().isLost(entity.row(), ends(entity))) {
+            if (!entity.identity().isEmpty()
+                    && derived().isLost(identityOf(isNode, (int) number, entity), ends(entity))) {
                 retire(entity.knownId());
             }
-            put(isNode, number, entity, entity.deleted());
+            graph.pending().set(isNode, (int) number, entity.deleted());
+            written.add(isNode, (int) number);
         }
     }
 }

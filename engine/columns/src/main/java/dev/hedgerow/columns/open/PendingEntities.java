@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.open;
 
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.cypher.ValueRange;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,10 +10,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Changes that the tables do not have yet, with the indexes that let a statement read them. */
 final class PendingEntities {
@@ -42,9 +43,7 @@ final class PendingEntities {
     int add(boolean isNode, OpenEntity entity) {
         hasNewEntities = true;
         int row = isNode ? editor.addNode(entity) : editor.addRelationship(entity);
-        if (isNode) {
-            indexes.forEach((property, index) -> enter(index, property, row, entity));
-        } else {
+        if (!isNode) {
             outgoing.computeIfAbsent(entity.source(), _ -> new ArrayList<>()).add(row);
             incoming.computeIfAbsent(entity.target(), _ -> new ArrayList<>()).add(row);
         }
@@ -52,43 +51,45 @@ final class PendingEntities {
     }
 
     void set(boolean isNode, int row, OpenEntity entity) {
-        OpenEntity before = editor.table(isNode).changed().get(row);
         editor.table(isNode).set(row, entity);
-        if (isNode) {
-            indexes.forEach((property, index) -> {
-                if (before == null
-                        || !Objects.equals(
-                                before.properties().get(property),
-                                entity.properties().get(property))) {
-                    enter(index, property, row, entity);
-                }
-            });
-        } else if (entity.isDeleted()) {
+        if (!isNode && entity.isDeleted()) {
             disconnected.add(entity.source());
             disconnected.add(entity.target());
         }
     }
 
-    private static void enter(
-            Map<Object, Set<Integer>> index, String property, int row, OpenEntity node) {
-        Object value = node.properties().get(property);
+    /** Gives a property another value than it has; null removes it. */
+    void set(boolean isNode, int row, String property, @Nullable Object value) {
+        PropertyEditor properties = editor.table(isNode).properties();
+        properties.set(row, property, value);
+        if (isNode && indexes.containsKey(property)) {
+            enter(indexes.get(property), row, value);
+        }
+    }
+
+    private static void enter(Map<Object, Set<Integer>> index, int row, @Nullable Object value) {
         if (value != null) {
             index.computeIfAbsent(value, _ -> new LinkedHashSet<>()).add(row);
         }
     }
 
-    /**
-     * The new and changed nodes with a value in a range. The first search by a property indexes
-     * them.
-     */
+    /** Whether a node has its value of a property from this buffer, and not from the tables. */
+    boolean isAssigned(int node, String property) {
+        return editor.table(true).properties().isChanged(node, property);
+    }
+
+    /** The nodes that have got a value in a range. The first search by a property indexes them. */
     long[] find(String property, ValueRange range) {
-        Map<Integer, OpenEntity> nodes = editor.table(true).changed();
+        PropertyEditor nodes = editor.table(true).properties();
         NavigableMap<Object, Set<Integer>> index =
                 indexes.computeIfAbsent(
                         property,
                         _ -> {
                             var all = new TreeMap<Object, Set<Integer>>(ValueRange::order);
-                            nodes.forEach((row, node) -> enter(all, property, row, node));
+                            ColumnPatch patch = nodes.patch(property);
+                            for (int i = 0; patch != null && i < patch.size(); i++) {
+                                enter(all, patch.row(i), nodes.get(patch.row(i), property));
+                            }
                             return all;
                         });
         Object lower = range.lower();
@@ -99,12 +100,11 @@ final class PendingEntities {
                 break;
             }
             entry.getValue()
-                    .removeIf(row -> {
-                        OpenEntity node = Objects.requireNonNull(nodes.get(row));
-                        return node.isDeleted()
-                                || ValueRange.order(node.properties().get(property), entry.getKey())
-                                        != 0;
-                    });
+                    .removeIf(row ->
+                            !editor.table(true).exists(row)
+                                    || !isAssigned(row, property)
+                                    || ValueRange.order(nodes.get(row, property), entry.getKey())
+                                            != 0);
             entry.getValue().forEach(found::add);
         }
         return found.build().toArray();

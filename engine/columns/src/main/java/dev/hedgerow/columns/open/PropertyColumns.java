@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.OpenValues;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -66,13 +66,13 @@ record PropertyColumns(
         if (!(rest.get(row) instanceof Map<?, ?> others)) {
             return properties;
         }
-        var added = new HashMap<String, Object>();
+        var all = new HashMap<String, Object>(properties);
         others.forEach((name, value) -> {
             if (!columns.containsKey((String) name)) {
-                added.put((String) name, value);
+                all.put((String) name, value);
             }
         });
-        return properties.with(added);
+        return OpenValues.ByName.of(all);
     }
 
     /** The same properties, with a column for each of these names. */
@@ -92,7 +92,7 @@ record PropertyColumns(
 
     private Column extracted(String name, ChunkTarget target) {
         Column column = Column.sparse();
-        var values = new TreeMap<Integer, @Nullable Object>();
+        var values = new ColumnPatch();
         long bytes = 0;
         for (int row = 0, end = rest.rows(); row < end; row++) {
             Object value = get(row, name);
@@ -102,6 +102,7 @@ record PropertyColumns(
             }
             if (bytes > STEP_BYTES || row == end - 1) {
                 column = column.with(values, () -> {});
+                values = new ColumnPatch();
                 column = target.take(bytes) ? column : column.in(target.file());
                 bytes = 0;
             }
@@ -115,85 +116,5 @@ record PropertyColumns(
         var vectors = new LinkedHashMap<>(computed);
         vectors.replaceAll((_, column) -> change.apply(column));
         return new PropertyColumns(all, change.apply(rest), vectors);
-    }
-
-    /**
-     * Collects the changed values. Unchanged ones are left out, so that their chunks are shared.
-     */
-    static final class Editor {
-        private final PropertyColumns old;
-        private final NavigableMap<String, Column> columns;
-        private final Map<String, TreeMap<Integer, @Nullable Object>> changes =
-                new LinkedHashMap<>();
-        private final TreeMap<Integer, @Nullable Object> rest = new TreeMap<>();
-
-        /** The rows whose texts have changed, with null for their computed vectors. */
-        private final Map<EmbeddedProperty, TreeMap<Integer, @Nullable Object>> outdated =
-                new LinkedHashMap<>();
-
-        Editor(PropertyColumns old) {
-            this.old = old;
-            columns = new TreeMap<>(old.columns);
-        }
-
-        void set(int row, Map<String, Object> before, Map<String, Object> properties) {
-            var others = new TreeMap<String, Object>();
-            boolean hasRest = old.rest.has(row);
-            properties.forEach((name, value) -> {
-                boolean isSame = value.equals(before.get(name));
-                if (isSame && !hasRest) {
-                    return;
-                }
-                if (!changes.containsKey(name) && !assignColumn(name)) {
-                    others.put(name, value);
-                } else if (!isSame) {
-                    changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, value);
-                }
-            });
-            before.forEach((name, _) -> {
-                if (!properties.containsKey(name) && columns.containsKey(name)) {
-                    changes.computeIfAbsent(name, _ -> new TreeMap<>()).put(row, null);
-                }
-            });
-            old.computed.forEach((embedded, vectors) -> {
-                if (!Objects.equals(
-                                before.get(embedded.source()), properties.get(embedded.source()))
-                        && vectors.has(row)) {
-                    outdated.computeIfAbsent(embedded, _ -> new TreeMap<>()).put(row, null);
-                }
-            });
-            Object after = others.isEmpty() ? null : others;
-            if (!Objects.equals(after, old.rest.get(row))) {
-                rest.put(row, after);
-            }
-        }
-
-        /** Returns whether the name has a column now. */
-        private boolean assignColumn(String name) {
-            if (columns.size() < COLUMNS_MAX) {
-                columns.computeIfAbsent(name, _ -> Column.sparse());
-            }
-            return columns.containsKey(name);
-        }
-
-        PropertyColumns build(Runnable check) {
-            for (Map.Entry<String, TreeMap<Integer, @Nullable Object>> each : changes.entrySet()) {
-                TreeMap<Integer, @Nullable Object> values = each.getValue();
-                columns.put(
-                        each.getKey(),
-                        Objects.requireNonNull(columns.get(each.getKey())).with(values, check));
-            }
-            Map<EmbeddedProperty, Column> computed =
-                    outdated.isEmpty() ? old.computed : new LinkedHashMap<>(old.computed);
-            for (Map.Entry<EmbeddedProperty, TreeMap<Integer, @Nullable Object>> each :
-                    outdated.entrySet()) {
-                TreeMap<Integer, @Nullable Object> rows = each.getValue();
-                computed.put(
-                        each.getKey(),
-                        Objects.requireNonNull(computed.get(each.getKey())).with(rows, check));
-            }
-            return new PropertyColumns(
-                    columns, rest.isEmpty() ? old.rest : old.rest.with(rest, check), computed);
-        }
     }
 }

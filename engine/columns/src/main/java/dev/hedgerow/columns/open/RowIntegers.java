@@ -1,9 +1,10 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ChunkPatch;
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.chunk.Paged;
 import java.util.Arrays;
-import java.util.NavigableMap;
 import java.util.Objects;
 
 /**
@@ -26,26 +27,31 @@ record RowIntegers(int width, Paged<int[]> chunks) {
         return chunk(row >>> Chunk.SHIFT)[(row & Chunk.MASK) * width + part];
     }
 
-    /** The same with other values in some rows, which can follow the last one of their chunk. */
-    RowIntegers with(NavigableMap<Integer, int[]> rows) {
+    /**
+     * The same with other arrays of integers in some rows, which can follow the last one of their
+     * chunk.
+     */
+    RowIntegers with(ColumnPatch rows) {
         if (rows.isEmpty()) {
             return this;
         }
         Paged.Editor<int[]> edited = chunks.edit();
-        for (Integer first = rows.firstKey();
-                first != null;
-                first = rows.higherKey(first | Chunk.MASK)) {
-            int number = first >>> Chunk.SHIFT;
-            NavigableMap<Integer, int[]> inChunk =
-                    rows.subMap(first, true, first | Chunk.MASK, true);
+        for (ChunkPatch patch : rows.chunks()) {
+            int number = patch.number();
             int[] values =
                     Arrays.copyOf(
                             chunk(number),
                             Math.max(
                                     chunk(number).length,
-                                    ((inChunk.lastKey() & Chunk.MASK) + 1) * width));
-            inChunk.forEach((row, own) ->
-                    System.arraycopy(own, 0, values, (row & Chunk.MASK) * width, width));
+                                    (patch.place(patch.size() - 1) + 1) * width));
+            for (int i = 0; i < patch.size(); i++) {
+                System.arraycopy(
+                        Objects.requireNonNull(patch.value(i)),
+                        0,
+                        values,
+                        patch.place(i) * width,
+                        width);
+            }
             edited.set(number, values);
         }
         return new RowIntegers(width, edited.build());

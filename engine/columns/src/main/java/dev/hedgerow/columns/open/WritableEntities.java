@@ -154,18 +154,18 @@ abstract sealed class WritableEntities implements EntitySet {
             String property = unchanged.mostSelective(ranges, isRepeated, account);
             ValueRange range = Objects.requireNonNull(ranges.get(property));
             graph.log().addSearch(necessary, property, range);
-            Set<Integer> pending = graph.pending().editor().table(true).changed().keySet();
+            PendingEntities pending = graph.pending();
             PropertyColumns values = unchanged.table().properties();
             return Cursors.concatenated(
                     found(
                             Cursors.filtered(
                                     unchanged.seek(Map.of(property, range), isRepeated, account),
                                     node ->
-                                            !pending.contains((int) node)
+                                            !pending.isAssigned((int) node, property)
                                                     && range.contains(
                                                             values.get((int) node, property)),
                                     graph::check)),
-                    found(Cursor.of(graph.pending().find(property, range))));
+                    found(Cursor.of(pending.find(property, range))));
         }
     }
 

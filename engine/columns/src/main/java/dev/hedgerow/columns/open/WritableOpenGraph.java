@@ -88,14 +88,14 @@ public final class WritableOpenGraph implements WritableTables {
     /** Applies the pending changes to the tables. */
     OpenGraph apply() {
         if (!pending.editor().isEmpty()) {
-            writer.assignIds();
+            writer.beforeApply();
             data = new OpenGraph(pending.editor().build(writer::check), indexes);
             pending = new PendingEntities(data.tables());
         }
         return data;
     }
 
-    /** The pending state of an entity; null if the tables have its present one. */
+    /** The pending state of an entity; null if the tables have its present labels. */
     @Nullable OpenEntity changed(boolean isNode, long number) {
         return pending.editor().table(isNode).changed().get((int) number);
     }
@@ -155,10 +155,8 @@ public final class WritableOpenGraph implements WritableTables {
     }
 
     private @Nullable Object property(boolean isNode, long number, String name) {
-        OpenEntity changed = read(isNode, number);
-        return changed == null
-                ? data.tables().table(isNode).properties().get((int) number, name)
-                : changed.properties().get(name);
+        var _ = read(isNode, number);
+        return pending.editor().table(isNode).properties().get((int) number, name);
     }
 
     @Override
@@ -197,7 +195,7 @@ public final class WritableOpenGraph implements WritableTables {
 
     private Map<String, Object> properties(boolean isNode, long number) {
         var _ = read(isNode, number);
-        return pending.editor().table(isNode).entity((int) number).properties();
+        return pending.editor().table(isNode).properties().of((int) number);
     }
 
     @Override

@@ -1,19 +1,20 @@
 package dev.hedgerow.columns.open;
 
+import dev.hedgerow.columns.chunk.ColumnPatch;
+import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.OpenRow;
-import java.util.AbstractList;
+import dev.hedgerow.schema.OpenValues;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,29 +23,23 @@ import org.jspecify.annotations.Nullable;
  * object for each.
  */
 final class WrittenEntities {
-    private final Rows nodes = new Rows();
-    private final Rows relationships = new Rows();
+    /** Only the rows of these patches have a meaning. */
+    private final ColumnPatch nodes = new ColumnPatch();
+
+    private final ColumnPatch relationships = new ColumnPatch();
     private final List<UUID> retired = new ArrayList<>();
-    private boolean hasAllStates = true;
+    private boolean isCompact;
 
-    /** The rows of a table, with states that would otherwise be decoded from its columns. */
-    private static final class Rows {
-        private final BitSet numbers = new BitSet();
-        private final Map<Integer, OpenEntity> first = new HashMap<>();
-        private final Map<Integer, OpenEntity> last = new HashMap<>();
-    }
-
-    private Rows of(boolean ofNodes) {
+    private ColumnPatch of(boolean ofNodes) {
         return ofNodes ? nodes : relationships;
     }
 
-    void put(boolean isNode, int row, @Nullable OpenEntity before, OpenEntity after) {
-        Rows rows = of(isNode);
-        if (before != null && !rows.numbers.get(row)) {
-            rows.first.put(row, before);
-        }
-        rows.numbers.set(row);
-        rows.last.put(row, after);
+    void add(boolean isNode, int row) {
+        of(isNode).put(row, null);
+    }
+
+    long size() {
+        return (long) nodes.size() + relationships.size();
     }
 
     /** Each id once. */
@@ -52,12 +47,9 @@ final class WrittenEntities {
         retired.add(id);
     }
 
-    void forgetStates() {
-        hasAllStates = false;
-        for (Rows each : List.of(nodes, relationships)) {
-            each.first.clear();
-            each.last.clear();
-        }
+    /** From now on, there is no memory for an object for each change. */
+    void compact() {
+        isCompact = true;
     }
 
     static EntityKey.NodeKey key(UUID node) {
@@ -80,10 +72,10 @@ final class WrittenEntities {
     List<EntityKey> keys(OpenTables before, OpenTables after) {
         var keys = new ArrayList<EntityKey>();
         for (boolean isNode : List.of(true, false)) {
-            of(isNode).numbers.stream()
+            Arrays.stream(of(isNode).sortedRows())
                     .filter(row ->
                             before.table(isNode).exists(row)
-                                    || after.table(isNode).identities().get(row) != null)
+                                    || after.table(isNode).identities().has(row))
                     .forEach(row -> keys.add(key(after, isNode, row)));
         }
         return keys;
@@ -91,42 +83,16 @@ final class WrittenEntities {
 
     /** One change for each key that differs. Those of a large statement are computed on demand. */
     List<Change> changes(OpenTables before, OpenTables after) {
-        if (hasAllStates) {
-            var changes = new ArrayList<Change>();
-            for (boolean isNode : List.of(true, false)) {
-                of(isNode).numbers.stream()
-                        .forEach(row -> change(before, after, isNode, row).ifPresent(changes::add));
+        var changes = new WrittenRows(isCompact);
+        for (boolean isNode : List.of(true, false)) {
+            if (!of(isNode).isEmpty()) {
+                changes.add(of(isNode).sortedRows(), new Difference(before, after, isNode)::change);
             }
-            retired.forEach(id -> changes.add(retirement(after, id)));
-            return Collections.unmodifiableList(changes);
         }
-        int[] ofNodes = differing(before, after, true);
-        int[] ofRelationships = differing(before, after, false);
-        return new AbstractList<>() {
-            @Override
-            public int size() {
-                return ofNodes.length + ofRelationships.length + retired.size();
-            }
-
-            @Override
-            public Change get(int index) {
-                int at = index - ofNodes.length;
-                return at >= ofRelationships.length
-                        ? retirement(after, retired.get(at - ofRelationships.length))
-                        : change(
-                                        before,
-                                        after,
-                                        at < 0,
-                                        at < 0 ? ofNodes[index] : ofRelationships[at])
-                                .orElseThrow();
-            }
-        };
-    }
-
-    private int[] differing(OpenTables before, OpenTables after, boolean ofNodes) {
-        return of(ofNodes).numbers.stream()
-                .filter(row -> change(before, after, ofNodes, row).isPresent())
-                .toArray();
+        changes.add(
+                IntStream.range(0, retired.size()).toArray(),
+                i -> retirement(after, retired.get(i)));
+        return changes;
     }
 
     private static Change retirement(OpenTables tables, UUID id) {
@@ -137,30 +103,51 @@ final class WrittenEntities {
                 Optional.of(Map.of(OpenRow.ID, id)));
     }
 
-    /** An entity that was deleted and created again has two rows. The new one has its change. */
-    private Optional<Change> change(OpenTables before, OpenTables after, boolean isNode, int row) {
-        OpenTable old = before.table(isNode);
-        OpenTable now = after.table(isNode);
-        EntityKey key = key(after, isNode, row);
-        IntPredicate hasKey = other -> key(after, isNode, other).equals(key);
-        if (!now.exists(row) && (!old.exists(row) || now.find(now.id(row), hasKey) >= 0)) {
-            return Optional.empty();
-        }
-        int oldRow = old.exists(row) ? row : old.find(now.id(row), hasKey);
-        Optional<Map<Integer, Object>> was = values(old, of(isNode).first, isNode, oldRow);
-        Optional<Map<Integer, Object>> is = values(now, of(isNode).last, isNode, row);
-        return was.equals(is)
-                ? Optional.empty()
-                : Optional.of(Change.of(after.schema(), key, was, is));
-    }
+    /** Two versions of the nodes, or of the relationships. */
+    private static final class Difference {
+        private final OpenTables after;
+        private final boolean ofNodes;
+        private final OpenTable old;
+        private final OpenTable now;
+        private final OpenTable.Identities identities;
+        private final ChangedProperties properties;
 
-    private static Optional<Map<Integer, Object>> values(
-            OpenTable table, Map<Integer, OpenEntity> states, boolean isNode, int row) {
-        return table.exists(row)
-                ? Optional.of(
-                        Objects.requireNonNullElseGet(states.get(row), () -> table.entity(row))
-                                .row()
-                                .values(isNode))
-                : Optional.empty();
+        Difference(OpenTables before, OpenTables after, boolean ofNodes) {
+            this.after = after;
+            this.ofNodes = ofNodes;
+            old = before.table(ofNodes);
+            now = after.table(ofNodes);
+            identities = new OpenTable.Identities(now);
+            properties = new ChangedProperties(old.properties(), now.properties());
+        }
+
+        /**
+         * An entity that was deleted and created again has two rows. The new one has its change.
+         */
+        @Nullable Change change(int row) {
+            EntityKey key = key(after, ofNodes, row);
+            IntPredicate hasKey = other -> key(after, ofNodes, other).equals(key);
+            if (!now.exists(row) && (!old.exists(row) || now.find(now.id(row), hasKey) >= 0)) {
+                return null;
+            }
+            int oldRow = old.exists(row) ? row : old.find(now.id(row), hasKey);
+            Optional<Map<Integer, Object>> was = values(old, oldRow, properties::before);
+            Optional<Map<Integer, Object>> is = values(now, row, properties::after);
+            return was.equals(is) ? null : Change.of(after.schema(), key, was, is);
+        }
+
+        /** A statement never changes the identity of a row. */
+        private Optional<Map<Integer, Object>> values(
+                OpenTable table, int row, IntFunction<OpenValues.ByName> view) {
+            return table.exists(row)
+                    ? Optional.of(
+                            new OpenRow(
+                                            table.id(row),
+                                            table.labelList(row),
+                                            identities.of(row),
+                                            view.apply(row))
+                                    .values(ofNodes))
+                    : Optional.empty();
+        }
     }
 }

@@ -4,7 +4,9 @@ import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkBuilder;
 import dev.hedgerow.columns.chunk.ChunkEditor;
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.ChunkPatch;
 import dev.hedgerow.columns.chunk.CodeChunk;
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.chunk.DoubleChunk;
 import dev.hedgerow.columns.chunk.Footprint;
@@ -24,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -131,6 +132,13 @@ public final class Column {
     /** Whether another version has the same chunk for a row. */
     public boolean shares(Column other, int row) {
         return chunks.shares(other.chunks, row >>> Chunk.SHIFT);
+    }
+
+    /** Whether another version has an equal value in a row, or none either. */
+    public boolean hasValueOf(Column other, int row) {
+        return equals(other)
+                || shares(other, row)
+                || chunk(row).hasValueOf(other.chunk(row), row & Chunk.MASK);
     }
 
     /** See {@link Paged#source}. */
@@ -434,25 +442,23 @@ public final class Column {
 
     /**
      * A column with other values in some rows. Rows after the last one are added; unless the column
-     * is sparse, the map has all of them.
+     * is sparse, the patch has all of them.
      *
-     * @param changes values in the form of storage, by row
      * @param check is called for each changed chunk
      */
-    public Column with(NavigableMap<Integer, @Nullable Object> changes, Runnable check) {
+    public Column with(ColumnPatch changes, Runnable check) {
+        if (changes.isEmpty()) {
+            return this;
+        }
         Paged.Editor<Chunk> edited = chunks.edit();
         var editor = new ChunkEditor(isSparse ? null : type.form(), dictionary);
         long grown = growth;
-        while (!changes.isEmpty()) {
+        for (ChunkPatch each : changes.chunks()) {
             check.run();
-            int number = changes.firstKey() >>> Chunk.SHIFT;
-            Map<Integer, @Nullable Object> inChunk =
-                    changes.headMap((number + 1) << Chunk.SHIFT, false);
-            while (edited.size() <= number) {
+            while (edited.size() <= each.number()) {
                 edited.set(edited.size(), NO_ROWS);
             }
-            grown += editor.set(edited, number, inChunk);
-            inChunk.clear();
+            grown += editor.set(edited, each);
         }
         return new Column(type, dictionary, edited.build(), index.derived(), grown);
     }

@@ -7,7 +7,6 @@ import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.schema.EdgeType;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -99,11 +98,6 @@ public record EdgeTable(
     /** What tells a relationship from parallel ones, with values of the graph. */
     List<Object> identity(int row) {
         return Column.key(keyColumns(), row);
-    }
-
-    /** The values of the graph by the numbers of their properties, without nulls. */
-    public Map<Integer, Object> values(int row) {
-        return Column.values(type.properties(), columns, row);
     }
 
     EdgeTable in(ChunkFile file) {

@@ -69,6 +69,19 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
         return finders.apply(table).find(source, target, key.key());
     }
 
+    /** A table by its place in {@link #nodes} or {@link #edges}. */
+    public EntityTable table(boolean ofNodes, int place) {
+        return ofNodes ? nodes.get(place) : edges.get(place);
+    }
+
+    /** The key of an entity that a table has or had. */
+    public EntityKey identity(EntityTable table, int row) {
+        return switch (table) {
+            case NodeTable node -> node.identity(row);
+            case EdgeTable edge -> identity(edge, row);
+        };
+    }
+
     /** The identity of a relationship, with values of the graph. */
     public EntityKey.EdgeKey identity(EdgeTable table, int row) {
         NodeTable from = nodes.get(nodeType(table.type().from().name()));

@@ -8,7 +8,6 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +84,6 @@ public record NodeTable(
     /** The key of a node with values of the graph, or its generated id. */
     public EntityKey.NodeKey identity(int row) {
         return new EntityKey.NodeKey(type.name(), Column.key(keyColumns(), row));
-    }
-
-    /** The values of the graph by the numbers of their properties, without nulls. */
-    public Map<Integer, Object> values(int row) {
-        return Column.values(type.properties(), columns, row);
     }
 
     NodeTable in(ChunkFile file) {

@@ -58,14 +58,16 @@ public final class OpenValueMapper {
     /** The properties of the graph for those that queries have read from it, or have stored. */
     @SuppressWarnings("unchecked")
     public static OpenValues.ByName typed(Map<?, ?> visible) {
-        return OpenValues.ByName.of((Map<String, ?>) visible)
-                .map((_, value) ->
-                        switch (value) {
-                            case FloatList _ -> value;
-                            case List<?> list when !list.isEmpty() && differs(list.getFirst()) ->
-                                    typed(list);
-                            default -> differs(value) ? single(value) : value;
-                        });
+        return OpenValues.ByName.of((Map<String, ?>) visible).map((_, value) -> typedAgain(value));
+    }
+
+    /** The same for one value, which needs no check. */
+    public static Object typedAgain(Object visible) {
+        return switch (visible) {
+            case String _, FloatList _ -> visible;
+            case List<?> list when !list.isEmpty() && differs(list.getFirst()) -> typed(list);
+            default -> differs(visible) ? single(visible) : visible;
+        };
     }
 
     private static boolean differs(Object visible) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.vector;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.EntityTable;
@@ -14,11 +15,8 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,21 +30,6 @@ public final class ComputedVectors {
     /** Whether a value in the form of storage is one. */
     public static boolean isComputed(@Nullable Object stored) {
         return stored instanceof VectorValue vector && vector.computedBy() != 0;
-    }
-
-    /** Those of one row, by the numbers of their properties. */
-    public static Map<Integer, Object> of(EntityTable table, int row) {
-        if (table.type().shape().computedVectors().isEmpty()) {
-            return Map.of();
-        }
-        var found = new LinkedHashMap<Integer, Object>();
-        for (ComputedVector each : table.type().shape().computedVectors()) {
-            Object value = column(table, each.vector()).stored(row);
-            if (value != null && isComputed(value)) {
-                found.put(each.vector().number(), value);
-            }
-        }
-        return found;
     }
 
     /** The column of a vector with {@code @embed}. It also has the vectors that writers gave. */
@@ -87,13 +70,13 @@ public final class ComputedVectors {
                                                     && each.source().number()
                                                             == computed.source().number()
                                                     && each.model().equals(computed.model()));
-                    var cleared = new TreeMap<Integer, @Nullable Object>();
+                    var cleared = new ColumnPatch();
                     for (int row = 0; !stays && row < table.rows().size(); row++) {
                         if (isComputed(column.stored(row))) {
                             cleared.put(row, null);
                         }
                     }
-                    return cleared.isEmpty() ? column : column.with(cleared, () -> {});
+                    return column.with(cleared, () -> {});
                 });
     }
 

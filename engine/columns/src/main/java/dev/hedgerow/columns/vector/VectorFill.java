@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.vector;
 
 import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.cypher.VectorValue;
@@ -10,7 +11,6 @@ import dev.hedgerow.schema.Vector;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -132,7 +132,7 @@ public record VectorFill(Tables tables, long generation, Map<Slot, Gaps> gaps, l
                             column.property(),
                             models.apply(column.property().model()));
             int[] @Nullable [] hashes = new int[column.chunks()][];
-            var changes = new TreeMap<Integer, @Nullable Object>();
+            var changes = new ColumnPatch();
             Gaps before = known.get(slot);
             for (int chunk = 0; chunk < hashes.length; chunk++) {
                 int[] missed =
@@ -148,8 +148,7 @@ public record VectorFill(Tables tables, long generation, Map<Slot, Gaps> gaps, l
                     hashes[chunk] = examine(column, chunk, slot.model(), missed != null, changes);
                 }
             }
-            Column vectors =
-                    changes.isEmpty() ? column.vectors() : column.vectors().with(changes, () -> {});
+            Column vectors = column.vectors().with(changes, () -> {});
             gaps.put(slot, new Gaps(column.with(vectors), hashes));
             return vectors;
         }
@@ -164,7 +163,7 @@ public record VectorFill(Tables tables, long generation, Map<Slot, Gaps> gaps, l
                 int chunk,
                 Optional<String> model,
                 boolean isChecked,
-                Map<Integer, @Nullable Object> changes) {
+                ColumnPatch changes) {
             long mark = model.map(id -> id.hashCode() | (1L << Integer.SIZE)).orElse(0L);
             var missing = IntStream.builder();
             for (int row = chunk << Chunk.SHIFT; row < (chunk + 1) << Chunk.SHIFT; row++) {

@@ -1,79 +1,121 @@
 package dev.hedgerow.columns.write;
 
+import dev.hedgerow.columns.chunk.ColumnPatch;
+import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeFinder;
 import dev.hedgerow.columns.table.EdgeTable;
+import dev.hedgerow.columns.table.EntityTable;
 import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.TableRow;
+import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
-import java.util.AbstractList;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** The difference between two versions of a graph, as the changes of a commit. */
+/**
+ * The rows that a statement has written. Its changes are their differences between two versions of
+ * the tables.
+ */
 final class ChangedRows {
-    private final GraphTables before;
-    private final GraphTables after;
-    private final IdentityHashMap<EdgeTable, EdgeFinder> finders = new IdentityHashMap<>();
+    /** By the place of the table. Only the rows of these patches have a meaning. */
+    private final Map<Integer, ColumnPatch> nodes = new TreeMap<>();
 
-    ChangedRows(GraphTables before, GraphTables after) {
-        this.before = before;
-        this.after = after;
+    private final Map<Integer, ColumnPatch> relationships = new TreeMap<>();
+    private long size;
+
+    private Map<Integer, ColumnPatch> of(boolean ofNodes) {
+        return ofNodes ? nodes : relationships;
     }
 
-    /**
-     * One change for each entity that differs.
-     *
-     * @param keys of all entities that may differ
-     */
-    List<Change> changes(Collection<EntityKey> keys) {
-        var changes = new ArrayList<Change>();
-        keys.forEach(key -> change(key).ifPresent(changes::add));
+    void add(boolean isNode, long number) {
+        ColumnPatch rows =
+                of(isNode).computeIfAbsent(TablesGraph.typeOrdinal(number), _ -> new ColumnPatch());
+        size -= rows.size();
+        rows.put(TablesGraph.row(number), null);
+        size += rows.size();
+    }
+
+    long size() {
+        return size;
+    }
+
+    /** The keys of all rows, also of those that are unchanged in the end. */
+    List<EntityKey> keys(GraphTables after) {
+        var keys = new LinkedHashSet<EntityKey>();
+        for (boolean isNode : List.of(true, false)) {
+            of(isNode)
+                    .forEach((place, rows) -> {
+                        for (int row : rows.sortedRows()) {
+                            keys.add(after.identity(after.table(isNode, place), row));
+                        }
+                    });
+        }
+        return List.copyOf(keys);
+    }
+
+    /** One change for each key that differs; see {@link WrittenRows}. */
+    List<Change> changes(GraphTables before, GraphTables after, boolean isOnDemand) {
+        var changes = new WrittenRows(isOnDemand);
+        for (boolean isNode : List.of(true, false)) {
+            of(isNode)
+                    .forEach((place, rows) ->
+                            changes.add(
+                                    rows.sortedRows(),
+                                    new Difference(before, after, isNode, place)::change));
+        }
         return changes;
     }
 
-    /** The same list, whose elements are computed when they are read. */
-    List<Change> onDemand(Collection<EntityKey> keys) {
-        List<EntityKey> differing = keys.stream().filter(key -> change(key).isPresent()).toList();
-        return new AbstractList<>() {
-            @Override
-            public int size() {
-                return differing.size();
+    /** Two versions of a table. */
+    private static final class Difference {
+        private final GraphTables before;
+        private final GraphTables after;
+        private final EntityTable old;
+        private final EntityTable now;
+        private final IdentityHashMap<EdgeTable, EdgeFinder> finders = new IdentityHashMap<>();
+
+        Difference(GraphTables before, GraphTables after, boolean ofNodes, int place) {
+            this.before = before;
+            this.after = after;
+            old = before.table(ofNodes, place);
+            now = after.table(ofNodes, place);
+        }
+
+        /**
+         * An entity that was deleted and created again has two rows. The new one has its change.
+         */
+        @Nullable Change change(int row) {
+            EntityKey key = after.identity(now, row);
+            boolean isNew = row >= old.rows().size();
+            boolean exists = now.rows().exists(row);
+            if (!exists
+                    && (isNew
+                            || (now.rows().size() > old.rows().size() && find(after, key) >= 0))) {
+                return null;
             }
+            int oldRow =
+                    !isNew
+                            ? row
+                            : now.rows().deleted() > old.rows().deleted() ? find(before, key) : -1;
+            Optional<Map<Integer, Object>> was =
+                    oldRow < 0 ? Optional.empty() : Optional.of(new TableRow(old, oldRow));
+            Optional<Map<Integer, Object>> is =
+                    exists ? Optional.of(new TableRow(now, row)) : Optional.empty();
+            return was.equals(is) ? null : Change.of(after.schema(), key, was, is);
+        }
 
-            @Override
-            public Change get(int index) {
-                return change(differing.get(index)).orElseThrow();
-            }
-        };
-    }
-
-    private Optional<Change> change(EntityKey key) {
-        Optional<Map<Integer, Object>> old = values(before, key);
-        Optional<Map<Integer, Object>> now = values(after, key);
-        return old.equals(now)
-                ? Optional.empty()
-                : Optional.of(Change.of(after.schema(), key, old, now));
-    }
-
-    private Optional<Map<Integer, Object>> values(GraphTables tables, EntityKey key) {
-        return switch (key) {
-            case EntityKey.NodeKey node ->
-                    Optional.of(tables.find(node))
-                            .filter(row -> row >= 0)
-                            .map(tables.nodes().get(tables.nodeType(key.type()))::values);
-            case EntityKey.EdgeKey edge ->
-                    Optional.of(
-                                    tables.find(
-                                            edge,
-                                            table ->
-                                                    finders.computeIfAbsent(
-                                                            table, EdgeFinder::new)))
-                            .filter(row -> row >= 0)
-                            .map(tables.edges().get(tables.edgeType(key.type()))::values);
-        };
+        private int find(GraphTables tables, EntityKey key) {
+            return switch (key) {
+                case EntityKey.NodeKey node -> tables.find(node);
+                case EntityKey.EdgeKey edge ->
+                        tables.find(edge, table -> finders.computeIfAbsent(table, EdgeFinder::new));
+            };
+        }
     }
 }

@@ -1,8 +1,10 @@
 package dev.hedgerow.columns.write;
 
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.TablePatch;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
@@ -12,14 +14,18 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +36,7 @@ final class EntityWriter implements GraphWriter {
     private final WritableGraph graph;
     private final Ids ids;
     private boolean assigns = true;
+    private long bytes;
 
     EntityWriter(WritableGraph graph, Ids ids) {
         this.graph = graph;
@@ -46,9 +53,13 @@ final class EntityWriter implements GraphWriter {
     }
 
     @Override
-    public Map<String, Object> held(boolean isNode, long number) {
-        PendingEntity entity = isNode ? graph.node(number) : graph.relationship(number);
-        return entity.isDeleted() ? Map.of() : entity.properties();
+    public long writtenEntities() {
+        return graph.changed().size();
+    }
+
+    @Override
+    public long writtenBytes() {
+        return bytes;
     }
 
     @Override
@@ -59,14 +70,22 @@ final class EntityWriter implements GraphWriter {
     /** Not while a later assignment of a text would drop a vector that the statement has given. */
     @Override
     public boolean compact() {
-        if (assigns && graph.pending().entities().anyMatch(PendingEntity::hasNewVector)) {
+        if (assigns && graph.pending().tables().anyMatch(EntityWriter::hasNewVector)) {
             return false;
         }
         graph.compact();
         return true;
     }
 
-    /** Its key also stays an object. */
+    private static boolean hasNewVector(TablePatch table) {
+        return table.type().shape().computedVectors().stream()
+                .map(each -> table.patch(table.column(each.vector().name())))
+                .filter(Objects::nonNull)
+                .anyMatch(patch ->
+                        IntStream.range(0, patch.size()).anyMatch(i -> patch.value(i) != null));
+    }
+
+    /** Its key becomes an object, for its lock. */
     @Override
     public int compactEntityBytes() {
         return 288;
@@ -93,18 +112,22 @@ final class EntityWriter implements GraphWriter {
     @Override
     public long createNode(Set<String> labels, Map<String, Object> properties) {
         NodeType type = nodeType(labels);
-        Map<Integer, Object> values = PropertyChanges.created(type, properties);
+        @Nullable Object[] values = PropertyChanges.created(type, properties);
         List<Object> id = type.hasGeneratedId() ? List.of(ids.body()) : key(type, values);
         var key = new EntityKey.NodeKey(type.name(), id);
         if (graph.find(key) != GraphData.NONE) {
             throw PropertyChanges.refused(
                     key.toString(), "exists already", "use MERGE to find or create it");
         }
-        if (graph.pending().number(key) != null) {
-            graph.apply();
+        return filled(true, graph.pending().createNode(key), values);
+    }
+
+    private long filled(boolean isNode, long number, @Nullable Object[] values) {
+        graph.changed().add(isNode, number);
+        for (int i = 0; i < values.length; i++) {
+            bytes += graph.pending().put(isNode, number, i, values[i]);
         }
-        graph.addChanged(key);
-        return graph.pending().createNode(PendingEntity.created(key, type, values));
+        return number;
     }
 
     private NodeType nodeType(Set<String> labels) {
@@ -131,10 +154,10 @@ final class EntityWriter implements GraphWriter {
         }
     }
 
-    private static List<Object> key(EntityType type, Map<Integer, Object> values) {
+    private static List<Object> key(EntityType type, @Nullable Object[] values) {
         var key = new ArrayList<Object>();
         for (Property property : type.key()) {
-            Object value = values.get(property.number());
+            Object value = values[PropertyChanges.column(type, property.name())];
             if (value == null) {
                 throw PropertyChanges.refused(
                         type.name(),
@@ -151,7 +174,7 @@ final class EntityWriter implements GraphWriter {
     public long createRelationship(
             String name, long source, long target, Map<String, Object> properties) {
         EdgeType type = edgeType(name, source, target);
-        Map<Integer, Object> values = PropertyChanges.created(type, properties);
+        @Nullable Object[] values = PropertyChanges.created(type, properties);
         boolean generated = type.isMulti() && type.key().isEmpty();
         var key =
                 new EntityKey.EdgeKey(
@@ -165,12 +188,7 @@ final class EntityWriter implements GraphWriter {
                     "exists already",
                     "use MERGE, or allow parallel relationships with @key or @multi in the schema");
         }
-        if (graph.pending().number(key) != null) {
-            graph.apply();
-        }
-        graph.addChanged(key);
-        return graph.pending()
-                .createRelationship(PendingEntity.created(key, type, values), source, target);
+        return filled(false, graph.pending().createRelationship(key, source, target), values);
     }
 
     /** The pair of a relationship type that connects the types of two nodes. */
@@ -190,7 +208,8 @@ final class EntityWriter implements GraphWriter {
     }
 
     private List<Object> nodeKey(long node) {
-        return graph.readableKey(node).key();
+        var _ = graph.readable(true, node);
+        return ((EntityKey.NodeKey) graph.key(true, node)).key();
     }
 
     /** The pairs that begin or end at the type of a node; at least one. */
@@ -225,62 +244,76 @@ final class EntityWriter implements GraphWriter {
 
     @Override
     public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
-        PendingEntity old =
-                graph.readable(isNode ? graph.node(number) : graph.relationship(number));
-        graph.addChanged(old.key());
-        PendingEntity next = old.with(PropertyChanges.assigned(old, assigned));
-        if (isNode) {
-            graph.pending().putNode(number, next);
-        } else {
-            graph.pending()
-                    .putRelationship(number, next, graph.source(number), graph.target(number));
+        TablePatch table = graph.read(isNode, number);
+        graph.changed().add(isNode, number);
+        EntityType type = table.type();
+        int row = TablesGraph.row(number);
+        // All are compared first, because a new text hides the computed vector.
+        var changed = new BitSet();
+        @Nullable Object[] values = new Object[type.properties().size()];
+        assigned.forEach((name, value) -> {
+            int column = PropertyChanges.column(type, name);
+            if (!Objects.equals(value, table.get(row, column))) {
+                values[column] =
+                        PropertyChanges.assigned(
+                                type,
+                                type.properties().get(column),
+                                value,
+                                () -> graph.key(isNode, number));
+                changed.set(column);
+            }
+        });
+        for (RowDefinition.ComputedVector each : type.shape().computedVectors()) {
+            // A new text drops the vector that a writer gave for the old one, unless the statement
+            // has given a new one.
+            int vector = table.column(each.vector().name());
+            ColumnPatch given = table.patch(vector);
+            if (changed.get(table.column(each.source().name()))
+                    && (given == null || given.find(row) < 0)) {
+                changed.set(vector);
+            }
+        }
+        for (int i = changed.nextSetBit(0); i >= 0; i = changed.nextSetBit(i + 1)) {
+            bytes += graph.pending().put(isNode, number, i, values[i]);
         }
     }
 
     @Override
     public void addLabels(long node, Set<String> labels) {
-        var type = (NodeType) graph.readable(graph.node(node)).type();
+        var type = (NodeType) graph.readable(true, node).type();
         labels.forEach(label -> requireLabel(type, label));
     }
 
     @Override
     public void removeLabels(long node, Set<String> labels) {
-        PendingEntity entity = graph.readable(graph.node(node));
+        var _ = graph.readable(true, node);
         for (String label : labels) {
             if (graph.labels(node).contains(label)) {
                 throw CypherError.UNSUPPORTED.of(
                         "The label %s of %s cannot be removed. The schema decides about labels: see 'hedgerow schema apply'."
-                                .formatted(label, entity.key()));
+                                .formatted(label, graph.key(true, node)));
             }
         }
     }
 
     @Override
     public void deleteNode(long node) {
-        if (graph.node(node).isCreated()) {
-            graph.apply();
-        }
-        PendingEntity old = graph.node(node);
-        if (!old.isDeleted()) {
-            graph.addChanged(old.key());
-            graph.pending().putNode(node, old.withoutRow());
+        if (graph.exists(true, node)) {
+            delete(true, node);
         }
     }
 
     @Override
     public void deleteRelationship(long relationship) {
-        if (graph.relationship(relationship).isCreated()) {
-            graph.apply();
+        if (graph.exists(false, relationship)) {
+            delete(false, relationship);
+            graph.pending().disconnect(graph.source(relationship));
+            graph.pending().disconnect(graph.target(relationship));
         }
-        PendingEntity old = graph.relationship(relationship);
-        if (!old.isDeleted()) {
-            graph.addChanged(old.key());
-            graph.pending()
-                    .putRelationship(
-                            relationship,
-                            old.withoutRow(),
-                            graph.source(relationship),
-                            graph.target(relationship));
-        }
+    }
+
+    private void delete(boolean isNode, long number) {
+        graph.changed().add(isNode, number);
+        graph.pending().delete(isNode, number, graph.key(isNode, number));
     }
 }

@@ -1,28 +1,24 @@
 package dev.hedgerow.columns.write;
 
+import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.columns.table.TablePatch;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.ValueRange;
-import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.Node;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.schema.NodeType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,30 +29,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingChanges {
     private final GraphTables tables;
-    private final Map<Long, PendingEntity> nodes = new LinkedHashMap<>();
-    private final Map<Long, PendingEntity> relationships = new LinkedHashMap<>();
-    private final Map<Long, long[]> ends = new HashMap<>();
+    private final @Nullable TablePatch[] nodes;
+    private final @Nullable TablePatch[] relationships;
     private final Map<EntityKey, Long> numbers = new HashMap<>();
     private final Map<Long, List<Link>> outgoing = new HashMap<>();
     private final Map<Long, List<Link>> incoming = new HashMap<>();
     private final Set<Long> disconnected = new HashSet<>();
     private final List<ValueIndex> indexes = new ArrayList<>();
-    private final int[] newNodes;
-    private final int[] newRelationships;
+    private boolean isEmpty = true;
 
     /**
-     * The pending nodes of a type by the values that they have or had in one property.
+     * The nodes of a type by the values that they have got in one column.
      *
      * @param type its place
      */
-    private record ValueIndex(int type, String property, NavigableMap<Object, Set<Long>> nodes) {
-        void add(long number, PendingEntity node) {
-            Object value =
-                    TablesGraph.typeOrdinal(number) == type
-                            ? node.properties().get(property)
-                            : null;
+    private record ValueIndex(int type, int column, NavigableMap<Object, Set<Long>> nodes) {
+        void add(TablePatch table, int row) {
+            Object value = table.get(row, column);
             if (value != null) {
-                nodes.computeIfAbsent(value, _ -> new LinkedHashSet<>()).add(number);
+                nodes.computeIfAbsent(value, _ -> new LinkedHashSet<>())
+                        .add(TablesGraph.base(type) | row);
             }
         }
     }
@@ -66,29 +58,34 @@ final class PendingChanges {
 
     PendingChanges(GraphTables tables) {
         this.tables = tables;
-        this.newNodes = new int[tables.nodes().size()];
-        this.newRelationships = new int[tables.edges().size()];
+        nodes = new TablePatch[tables.nodes().size()];
+        relationships = new TablePatch[tables.edges().size()];
     }
 
     boolean isEmpty() {
-        return nodes.isEmpty() && relationships.isEmpty();
+        return isEmpty;
     }
 
-    Stream<PendingEntity> entities() {
-        return Stream.concat(nodes.values().stream(), relationships.values().stream());
+    /** The table of an entity, with the changes. */
+    TablePatch table(boolean isNode, long number) {
+        @Nullable TablePatch[] all = isNode ? nodes : relationships;
+        int place = TablesGraph.typeOrdinal(number);
+        TablePatch patch = all[place];
+        if (patch == null) {
+            patch = new TablePatch(tables.table(isNode, place));
+            all[place] = patch;
+        }
+        return patch;
     }
 
-    @Nullable PendingEntity node(long number) {
-        return nodes.get(number);
+    /** The same for a change. */
+    private TablePatch changed(boolean isNode, long number) {
+        isEmpty = false;
+        return table(isNode, number);
     }
 
-    @Nullable PendingEntity relationship(long number) {
-        return relationships.get(number);
-    }
-
-    /** Both nodes of a new relationship; null for another one. */
-    long @Nullable [] ends(long relationship) {
-        return ends.get(relationship);
+    Stream<TablePatch> tables() {
+        return Stream.of(nodes, relationships).flatMap(Arrays::stream).filter(Objects::nonNull);
     }
 
     /**
@@ -100,11 +97,13 @@ final class PendingChanges {
     }
 
     /**
-     * The new and changed nodes of a type with a value in a range. The first search by a property
-     * indexes them, so that a {@code MERGE} of many rows need not apply the changes for each row.
+     * The nodes of a type that have got a value in a range. The first search by a property indexes
+     * them, so that a {@code MERGE} of many rows need not apply the changes for each row.
      */
     long[] find(int type, String property, ValueRange range) {
-        NavigableMap<Object, Set<Long>> index = index(type, property).nodes();
+        TablePatch table = table(true, TablesGraph.base(type));
+        int column = table.column(property);
+        NavigableMap<Object, Set<Long>> index = index(table, type, column).nodes();
         Object lower = range.lower();
         var found = LongStream.builder();
         for (var entry :
@@ -112,25 +111,40 @@ final class PendingChanges {
             if (range.endsBefore(entry.getKey())) {
                 break;
             }
-            entry.getValue().removeIf(number -> !has(number, property, entry.getKey()));
+            entry.getValue()
+                    .removeIf(number ->
+                            !table.exists(TablesGraph.row(number))
+                                    || ValueRange.order(
+                                                    table.get(TablesGraph.row(number), column),
+                                                    entry.getKey())
+                                            != 0);
             entry.getValue().forEach(found::add);
         }
         return found.build().toArray();
     }
 
-    private boolean has(long number, String property, Object value) {
-        PendingEntity node = Objects.requireNonNull(nodes.get(number));
-        return !node.isDeleted() && ValueRange.order(node.properties().get(property), value) == 0;
+    /**
+     * Whether the tables have the present value of a node's property. Otherwise {@link #find} knows
+     * it.
+     */
+    boolean isStored(long node, String property) {
+        TablePatch table = table(true, node);
+        ColumnPatch patch = table.patch(table.column(property));
+        return table.exists(TablesGraph.row(node))
+                && (patch == null || patch.find(TablesGraph.row(node)) < 0);
     }
 
-    private ValueIndex index(int type, String property) {
+    private ValueIndex index(TablePatch table, int type, int column) {
         for (ValueIndex each : indexes) {
-            if (each.type() == type && each.property().equals(property)) {
+            if (each.type() == type && each.column() == column) {
                 return each;
             }
         }
-        var index = new ValueIndex(type, property, new TreeMap<>(ValueRange::order));
-        nodes.forEach(index::add);
+        var index = new ValueIndex(type, column, new TreeMap<>(ValueRange::order));
+        ColumnPatch patch = table.patch(column);
+        for (int i = 0; patch != null && i < patch.size(); i++) {
+            index.add(table, patch.row(i));
+        }
         indexes.add(index);
         return index;
     }
@@ -145,44 +159,53 @@ final class PendingChanges {
         return (isOutgoing ? outgoing : incoming).getOrDefault(node, List.of());
     }
 
-    long createNode(PendingEntity node) {
-        int place = tables.nodeType(node.type().name());
-        int row = tables.nodes().get(place).rows().size() + newNodes[place]++;
-        long number = TablesGraph.base(place) | row;
-        putNode(number, node);
-        numbers.put(node.key(), number);
+    /** Returns the number of a new node, whose columns must all be {@link #put}. */
+    long createNode(EntityKey.NodeKey key) {
+        long base = TablesGraph.base(tables.nodeType(key.type()));
+        long number = base | changed(true, base).add(new TablePatch.Added(key, -1, -1));
+        numbers.put(key, number);
         return number;
     }
 
-    long createRelationship(PendingEntity relationship, long source, long target) {
-        int place = tables.edgeType(relationship.type().name());
-        int row = tables.edges().get(place).rows().size() + newRelationships[place]++;
-        long number = TablesGraph.base(place) | row;
-        relationships.put(number, relationship);
-        numbers.put(relationship.key(), number);
-        ends.put(number, new long[] {source, target});
+    /** The same for a relationship. */
+    long createRelationship(EntityKey.EdgeKey key, long source, long target) {
+        long base = TablesGraph.base(tables.edgeType(key.type()));
+        long number =
+                base
+                        | changed(false, base)
+                                .add(
+                                        new TablePatch.Added(
+                                                key,
+                                                TablesGraph.row(source),
+                                                TablesGraph.row(target)));
+        numbers.put(key, number);
         outgoing.computeIfAbsent(source, _ -> new ArrayList<>()).add(new Link(number, target));
         incoming.computeIfAbsent(target, _ -> new ArrayList<>()).add(new Link(number, source));
         return number;
     }
 
-    /** Sets the state of a node; a deleted one must be in the tables. */
-    void putNode(long number, PendingEntity node) {
-        nodes.put(number, node);
-        indexes.forEach(index -> index.add(number, node));
-        if (node.isDeleted()) {
-            numbers.put(node.key(), GraphData.NONE);
+    /** See {@link TablePatch#put}. */
+    long put(boolean isNode, long number, int column, @Nullable Object typed) {
+        TablePatch table = changed(isNode, number);
+        long bytes = table.put(TablesGraph.row(number), column, typed);
+        for (ValueIndex each : indexes) {
+            if (isNode
+                    && each.type() == TablesGraph.typeOrdinal(number)
+                    && each.column() == column) {
+                each.add(table, TablesGraph.row(number));
+            }
         }
+        return bytes;
     }
 
-    /** Sets the state of a relationship; a deleted one must be in the tables. */
-    void putRelationship(long number, PendingEntity relationship, long source, long target) {
-        relationships.put(number, relationship);
-        if (relationship.isDeleted()) {
-            numbers.put(relationship.key(), GraphData.NONE);
-            disconnected.add(source);
-            disconnected.add(target);
-        }
+    void delete(boolean isNode, long number, EntityKey key) {
+        changed(isNode, number).delete(TablesGraph.row(number));
+        numbers.put(key, GraphData.NONE);
+    }
+
+    /** Notes that a relationship of a node was deleted. */
+    void disconnect(long node) {
+        disconnected.add(node);
     }
 
     /**
@@ -191,45 +214,21 @@ final class PendingChanges {
      * @param check is called again and again
      */
     GraphTables apply(Runnable check) {
-        var changes = new ArrayList<Change>();
-        nodes.values().forEach(each -> changes.add(nodeChange(each)));
-        relationships.values().forEach(each -> changes.add(edgeChange(each)));
-        return tables.with(changes, check);
+        return new GraphTables(
+                tables.schema(),
+                applied(tables.nodes(), nodes, each -> each.nodes(check)),
+                applied(tables.edges(), relationships, each -> each.edges(check)));
     }
 
-    private static Change.Kind kind(PendingEntity entity) {
-        if (entity.isDeleted()) {
-            return Change.Kind.DELETED;
+    private static <T> List<T> applied(
+            List<T> old, @Nullable TablePatch[] patches, Function<TablePatch, T> build) {
+        var all = new ArrayList<>(old);
+        for (int i = 0; i < patches.length; i++) {
+            TablePatch patch = patches[i];
+            if (patch != null && !patch.isEmpty()) {
+                all.set(i, build.apply(patch));
+            }
         }
-        return entity.isCreated() ? Change.Kind.INSERTED : Change.Kind.UPDATED;
-    }
-
-    private static Change nodeChange(PendingEntity entity) {
-        var key = (EntityKey.NodeKey) entity.key();
-        var node =
-                new Node(
-                        (NodeType) entity.type(), key.key(), entity.values(), CommitTimestamp.ZERO);
-        return new Change.OfNode(
-                kind(entity),
-                key,
-                Optional.empty(),
-                entity.isDeleted() ? Optional.empty() : Optional.of(node));
-    }
-
-    private static Change edgeChange(PendingEntity entity) {
-        var key = (EntityKey.EdgeKey) entity.key();
-        var edge =
-                new Edge(
-                        (EdgeType) entity.type(),
-                        key.from(),
-                        key.to(),
-                        key.key(),
-                        entity.values(),
-                        CommitTimestamp.ZERO);
-        return new Change.OfEdge(
-                kind(entity),
-                key,
-                Optional.empty(),
-                entity.isDeleted() ? Optional.empty() : Optional.of(edge));
+        return all;
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.columns.write;
 import dev.hedgerow.columns.read.RawValues;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
@@ -12,70 +13,57 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import java.time.temporal.Temporal;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the properties that a statement sets into values of the graph. */
 final class PropertyChanges {
     private PropertyChanges() {}
 
-    /** The values of a new entity by the numbers of their properties, with defaults. */
-    static Map<Integer, Object> created(EntityType type, Map<String, Object> properties) {
-        requireKnown(type, properties);
-        var values = new LinkedHashMap<Integer, Object>();
-        for (Property property : type.properties()) {
-            Object value = properties.get(property.name());
-            if (value != null) {
-                values.put(property.number(), typed(type.name(), property, value));
-            } else {
-                property.defaultValue().ifPresent(each -> values.put(property.number(), each));
-            }
+    /** The values of a new entity in the order of its properties, with defaults. */
+    static @Nullable Object[] created(EntityType type, Map<String, Object> properties) {
+        List<Property> all = type.properties();
+        @Nullable Object[] values = new Object[all.size()];
+        properties.forEach((name, value) -> values[column(type, name)] = value);
+        for (int i = 0; i < values.length; i++) {
+            Object value = values[i];
+            values[i] =
+                    value == null
+                            ? all.get(i).defaultValue().orElse(null)
+                            : typed(type::name, all.get(i), value);
         }
         return values;
     }
 
-    /** The values of an entity after assignments. Unchanged properties keep their exact values. */
-    static Map<Integer, Object> assigned(
-            PendingEntity old, Map<String, @Nullable Object> assigned) {
-        requireKnown(old.type(), assigned);
-        var values = new LinkedHashMap<Integer, Object>();
-        for (Property property : old.type().properties()) {
-            Object after = assigned.get(property.name());
-            if (!assigned.containsKey(property.name())
-                    || Objects.equals(after, old.properties().get(property.name()))) {
-                Object kept = old.values().get(property.number());
-                if (kept != null) {
-                    values.put(property.number(), kept);
-                }
-                continue;
-            }
-            if (old.type().key().contains(property)) {
-                throw CypherError.UNSUPPORTED.of(
-                        "The property '%s' is part of the key of %s and cannot change. Create a new one."
-                                .formatted(property.name(), old.key()));
-            }
-            if (after != null) {
-                values.put(property.number(), typed(old.key().toString(), property, after));
-            }
+    /** The value of a property after it was assigned another one than it has. */
+    static @Nullable Object assigned(
+            EntityType type,
+            Property property,
+            @Nullable Object value,
+            Supplier<EntityKey> entity) {
+        if (type.key().contains(property)) {
+            throw CypherError.UNSUPPORTED.of(
+                    "The property '%s' is part of the key of %s and cannot change. Create a new one."
+                            .formatted(property.name(), entity.get()));
         }
-        return values;
+        return value == null ? null : typed(() -> entity.get().toString(), property, value);
     }
 
-    private static void requireKnown(
-            EntityType type, Map<String, ? extends @Nullable Object> properties) {
-        for (String name : properties.keySet()) {
-            if (type.property(name).isEmpty()) {
-                List<String> names = type.properties().stream().map(Property::name).toList();
-                throw CypherError.UNKNOWN_NAME.of(
-                        unknown(
-                                "%s has no property '%s'".formatted(type.name(), name),
-                                name,
-                                names));
+    /** The place of a property among those of its type. */
+    static int column(EntityType type, String name) {
+        List<Property> all = type.properties();
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).name().equals(name)) {
+                return i;
             }
         }
+        throw CypherError.UNKNOWN_NAME.of(
+                unknown(
+                        "%s has no property '%s'".formatted(type.name(), name),
+                        name,
+                        all.stream().map(Property::name).toList()));
     }
 
     /** The message for a name that the schema lacks. */
@@ -86,19 +74,20 @@ final class PropertyChanges {
                 + ". To add it, use 'hedgerow schema apply'.";
     }
 
-    private static Object typed(String place, Property property, Object value) {
+    private static Object typed(Supplier<String> place, Property property, Object value) {
         boolean time = value instanceof Temporal || value instanceof DurationValue;
         if (time && property.type() == ValueType.Scalar.STRING) {
             throw refused(
-                    place,
+                    place.get(),
                     "%s: %s is not a string (%s)"
                             .formatted(property.name(), value, property.type()),
                     "convert it with toString()");
         }
-        return switch (Values.typed(property, RawValues.of(property.type(), value), place)) {
+        return switch (Values.typed(property, RawValues.of(property.type(), value), "")) {
             case Values.Typed(Object found) when found != null -> found;
             case Values.Typed _ -> throw new IllegalStateException("no value for " + value);
-            case Values.Refused(Violation violation) -> throw refused(violation);
+            case Values.Refused(Violation violation) ->
+                    throw refused(place.get(), violation.problem(), violation.fix());
         };
     }
 

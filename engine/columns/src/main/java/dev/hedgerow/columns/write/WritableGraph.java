@@ -4,9 +4,8 @@ import dev.hedgerow.columns.read.ColumnDocuments;
 import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.columns.read.NumericIds;
 import dev.hedgerow.columns.read.TablesGraph;
-import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
-import dev.hedgerow.columns.table.NodeTable;
+import dev.hedgerow.columns.table.TablePatch;
 import dev.hedgerow.columns.table.WritableTables;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
@@ -17,10 +16,12 @@ import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.search.IndexDefinition;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.search.Searcher;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public final class WritableGraph implements WritableTables {
     private final SearchIndexes.OfGraph indexes;
     private final ReadLog reads;
     private final EntityWriter writer;
-    private final Set<EntityKey> changed = new LinkedHashSet<>();
+    private final ChangedRows changed = new ChangedRows();
     private GraphTables tables;
     private TablesGraph data;
     private PendingChanges pending;
@@ -64,8 +65,7 @@ public final class WritableGraph implements WritableTables {
 
     @Override
     public List<Change> changes() {
-        var rows = new ChangedRows(base, tables);
-        return isCompact ? rows.onDemand(changed) : rows.changes(changed);
+        return changed.changes(base, tables, isCompact);
     }
 
     @Override
@@ -75,7 +75,7 @@ public final class WritableGraph implements WritableTables {
 
     @Override
     public List<EntityKey> touched() {
-        return List.copyOf(changed);
+        return changed.keys(tables);
     }
 
     ReadLog reads() {
@@ -95,9 +95,9 @@ public final class WritableGraph implements WritableTables {
         return pending;
     }
 
-    /** Records that an entity changes. */
-    void addChanged(EntityKey key) {
-        changed.add(key);
+    /** The entities that the statement has written. */
+    ChangedRows changed() {
+        return changed;
     }
 
     void begin(Runnable checkDeadline) {
@@ -146,67 +146,66 @@ public final class WritableGraph implements WritableTables {
         return number;
     }
 
-    /** The state of a node, also when it has no pending change. */
-    PendingEntity node(long number) {
-        PendingEntity known = pending.node(number);
-        if (known != null) {
-            return known;
-        }
-        NodeTable table = tables.nodes().get(TablesGraph.typeOrdinal(number));
-        int row = TablesGraph.row(number);
-        var stored = PendingEntity.stored(table.identity(row), table.values(row), table, row);
-        return table.rows().exists(row) ? stored : stored.withoutRow();
+    boolean exists(boolean isNode, long number) {
+        return pending.table(isNode, number).exists(TablesGraph.row(number));
     }
 
-    /** The key of a node that is not deleted. It decodes no other column. */
-    EntityKey.NodeKey readableKey(long number) {
-        NodeTable table = tables.nodes().get(TablesGraph.typeOrdinal(number));
-        int row = TablesGraph.row(number);
-        return pending.node(number) == null && table.rows().exists(row)
-                ? table.identity(row)
-                : (EntityKey.NodeKey) readable(node(number)).key();
+    /** The key of an entity, also of a deleted one. */
+    EntityKey key(boolean isNode, long number) {
+        TablePatch.Added added = pending.table(isNode, number).added(TablesGraph.row(number));
+        return added != null
+                ? added.key()
+                : tables.identity(
+                        tables.table(isNode, TablesGraph.typeOrdinal(number)),
+                        TablesGraph.row(number));
     }
 
-    /** The state of a relationship, also when it has no pending change. */
-    PendingEntity relationship(long number) {
-        PendingEntity known = pending.relationship(number);
-        if (known != null) {
-            return known;
-        }
-        EdgeTable table = tables.edges().get(TablesGraph.typeOrdinal(number));
-        int row = TablesGraph.row(number);
-        var stored =
-                PendingEntity.stored(tables.identity(table, row), table.values(row), table, row);
-        return table.rows().exists(row) ? stored : stored.withoutRow();
-    }
-
-    /** Refuses to read a deleted entity, except for the result of the statement. */
-    PendingEntity readable(PendingEntity entity) {
-        if (entity.isDeleted() && !finished) {
+    /** The table of an entity. It refuses a deleted one, except for the result of the statement. */
+    TablePatch readable(boolean isNode, long number) {
+        if (!finished && !exists(isNode, number)) {
             throw CypherError.DELETED_ENTITY_ACCESS.of(
-                    "%s was deleted by this query.".formatted(entity.key()));
+                    "%s was deleted by this query.".formatted(key(isNode, number)));
         }
-        return entity;
+        return pending.table(isNode, number);
     }
 
-    /** Reads a node; null when the tables have its present state. */
-    @Nullable PendingEntity readChangedNode(long number) {
-        reads.addNode(number);
-        int row = TablesGraph.row(number);
-        boolean changed =
-                pending.node(number) != null
-                        || !tables.nodes().get(TablesGraph.typeOrdinal(number)).rows().exists(row);
-        return changed ? readable(node(number)) : null;
+    /** The same; the entity joins the read set. */
+    TablePatch read(boolean isNode, long number) {
+        if (isNode) {
+            reads.addNode(number);
+        } else {
+            reads.addRelationship(number);
+        }
+        return readable(isNode, number);
     }
 
-    /** Reads a relationship; null when the tables have its present state. */
-    @Nullable PendingEntity readChangedRelationship(long number) {
-        reads.addRelationship(number);
-        int row = TablesGraph.row(number);
-        boolean changed =
-                pending.relationship(number) != null
-                        || !tables.edges().get(TablesGraph.typeOrdinal(number)).rows().exists(row);
-        return changed ? readable(relationship(number)) : null;
+    private @Nullable Object property(boolean isNode, long number, String name) {
+        TablePatch table = read(isNode, number);
+        int column = table.column(name);
+        return column < 0 ? null : table.get(TablesGraph.row(number), column);
+    }
+
+    private Map<String, Object> properties(boolean isNode, long number) {
+        TablePatch table = read(isNode, number);
+        List<Property> all = table.type().properties();
+        var properties = new LinkedHashMap<String, Object>();
+        for (int i = 0; i < all.size(); i++) {
+            Object value = table.get(TablesGraph.row(number), i);
+            if (value != null) {
+                properties.put(all.get(i).name(), value);
+            }
+        }
+        return properties;
+    }
+
+    private long end(long relationship, boolean isSource) {
+        TablePatch table = pending.table(false, relationship);
+        TablePatch.Added added = table.added(TablesGraph.row(relationship));
+        if (added == null) {
+            return isSource ? data.source(relationship) : data.target(relationship);
+        }
+        return TablesGraph.base(tables.nodeType(((EdgeType) table.type()).end(isSource).name()))
+                | (isSource ? added.source() : added.target());
     }
 
     @Override
@@ -237,24 +236,23 @@ public final class WritableGraph implements WritableTables {
 
     @Override
     public PropertyReader nodeProperty(String name) {
-        return new WritableProperty(this, true, name);
+        return node -> property(true, node, name);
     }
 
     @Override
     public PropertyReader relationshipProperty(String name) {
-        return new WritableProperty(this, false, name);
+        return relationship -> property(false, relationship, name);
     }
 
     @Override
     public Set<String> labels(long node) {
-        var _ = readChangedNode(node);
+        var _ = read(true, node);
         return data.labels(node);
     }
 
     @Override
     public Map<String, Object> nodeProperties(long node) {
-        reads.addNode(node);
-        return readable(node(node)).properties();
+        return properties(true, node);
     }
 
     @Override
@@ -264,43 +262,34 @@ public final class WritableGraph implements WritableTables {
 
     @Override
     public long source(long relationship) {
-        long[] ends = pending.ends(relationship);
-        return ends == null ? data.source(relationship) : ends[0];
+        return end(relationship, true);
     }
 
     @Override
     public long target(long relationship) {
-        long[] ends = pending.ends(relationship);
-        return ends == null ? data.target(relationship) : ends[1];
+        return end(relationship, false);
     }
 
     @Override
     public Map<String, Object> relationshipProperties(long relationship) {
-        reads.addRelationship(relationship);
-        return readable(relationship(relationship)).properties();
+        return properties(false, relationship);
     }
 
     @Override
     public String nodeId(long node) {
-        // the locks of a MERGE ask for the ids of its ends, whose values are not needed
-        return pending.node(node) == null
-                ? ElementIds.of(
-                        tables.nodes()
-                                .get(TablesGraph.typeOrdinal(node))
-                                .identity(TablesGraph.row(node)))
-                : ElementIds.of((EntityKey.NodeKey) node(node).key());
+        return ElementIds.of((EntityKey.NodeKey) key(true, node));
     }
 
     @Override
     public String relationshipId(long relationship) {
         return ElementIds.of(
                 tables.edges().get(TablesGraph.typeOrdinal(relationship)).type(),
-                (EntityKey.EdgeKey) relationship(relationship).key());
+                (EntityKey.EdgeKey) key(false, relationship));
     }
 
     @Override
     public long numericNodeId(long node) {
-        return NumericIds.of(tables, (EntityKey.NodeKey) node(node).key(), node);
+        return NumericIds.of(tables, (EntityKey.NodeKey) key(true, node), node);
     }
 
     @Override

@@ -124,7 +124,7 @@ final class WritableNodes implements NodeSet {
                 NumericIds.nodes(graph.tables(), id)
                         .filter(node ->
                                 contains(node)
-                                        && !graph.node(node).isDeleted()
+                                        && graph.exists(true, node)
                                         && graph.numericNodeId(node) == id)
                         .toArray();
         // only a scan sees new nodes, and records that none of a later commit has the id
@@ -162,7 +162,7 @@ final class WritableNodes implements NodeSet {
                 recorded(
                         unchanged,
                         node ->
-                                pending.node(node) == null
+                                pending.isStored(node, property.name())
                                         && range.contains(column.get(TablesGraph.row(node)))));
         into.add(recorded(Cursor.of(changed), _ -> true));
     }

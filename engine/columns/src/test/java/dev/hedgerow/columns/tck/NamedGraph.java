@@ -89,6 +89,16 @@ record NamedGraph(GraphData stored, ScenarioSchema schema, GraphVocabulary vocab
         }
 
         @Override
+        public long writtenEntities() {
+            return writer.writtenEntities();
+        }
+
+        @Override
+        public long writtenBytes() {
+            return writer.writtenBytes();
+        }
+
+        @Override
         public boolean storesMaps() {
             return writer.storesMaps();
         }

@@ -6,16 +6,12 @@ import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.value.Budget;
-import dev.hedgerow.kernel.FloatList;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +27,10 @@ public final class CountedWriter implements GraphWriter {
     /** Of a changed row: one in the private version, and one in the commit. */
     private static final int COPIES = 2;
 
-    private static final long MAP = ValueSizes.of(Map.of());
-
     private static final int STEPS = 16;
 
     private final GraphWriter writer;
     private final Budget budget;
-    private final Map<Long, Long> nodes = new HashMap<>();
-    private final Map<Long, Long> relationships = new HashMap<>();
 
     private final GraphData graph;
     private final Set<Long> deletedNodes = new HashSet<>();
@@ -55,10 +47,12 @@ public final class CountedWriter implements GraphWriter {
     private long saved;
     private long compactAt;
 
-    /** What the buffered changes will need in the compact form. */
-    private long compactBytes;
+    /** What the writer had written at the last change, and at the last compaction. */
+    private long countedEntities;
 
-    private long replacedBytes;
+    private long countedBytes;
+    private long compactedEntities;
+    private long compactedBytes;
     private long changes;
     private long nodesCreated;
     private long relationshipsCreated;
@@ -71,6 +65,10 @@ public final class CountedWriter implements GraphWriter {
         this.writer = writer;
         this.budget = budget;
         compactAt = budget.bufferBytes();
+        countedEntities = writer.writtenEntities();
+        countedBytes = writer.writtenBytes();
+        compactedEntities = countedEntities;
+        compactedBytes = countedBytes;
     }
 
     /** How many changes have been made. */
@@ -89,11 +87,6 @@ public final class CountedWriter implements GraphWriter {
                 labelsRemoved);
     }
 
-    private void countProperties(int count, Collection<Object> assigned) {
-        propertiesSet += count;
-        compactBytes += bytes(assigned);
-    }
-
     /** Whether this run has deleted the node. */
     public boolean isDeleted(long node) {
         return deletedNodes.contains(node);
@@ -102,15 +95,15 @@ public final class CountedWriter implements GraphWriter {
     private long createdNode(long node, Set<String> labels, Map<String, Object> properties) {
         nodesCreated++;
         labelsAdded += labels.size();
-        countProperties(properties.size(), properties.values());
-        count(nodes, node, COPIES * bytes(properties));
+        propertiesSet += properties.size();
+        count();
         return node;
     }
 
     private long createdRelationship(long relationship, Map<String, Object> properties) {
         relationshipsCreated++;
-        countProperties(properties.size(), properties.values());
-        count(relationships, relationship, COPIES * bytes(properties));
+        propertiesSet += properties.size();
+        count();
         return relationship;
     }
 
@@ -124,69 +117,20 @@ public final class CountedWriter implements GraphWriter {
     }
 
     private Map<String, Object> stored(Map<String, Object> properties) {
-        var stored = new HashMap<>(properties);
-        stored.replaceAll((_, value) -> writer.asStored(value));
+        var stored = HashMap.<String, Object>newHashMap(properties.size());
+        properties.forEach((name, value) -> stored.put(name, writer.asStored(value)));
         return stored;
     }
 
-    /** The properties with their lists as the graph keeps them, so that no boxed copy stays. */
-    private Map<String, Object> packed(Map<String, Object> properties) {
-        var packed = new LinkedHashMap<String, Object>();
-        for (Map.Entry<String, Object> each : properties.entrySet()) {
-            if (!(each.getValue() instanceof FloatList)
-                    && packed(each.getValue()) instanceof FloatList stored) {
-                if (packed.isEmpty()) {
-                    packed.putAll(properties);
-                }
-                packed.put(each.getKey(), stored);
-            }
-        }
-        return packed.isEmpty() ? properties : packed;
-    }
-
-    private Object packed(Object value) {
-        return value instanceof List<?> list
-                        && !(list instanceof FloatList)
-                        && !list.isEmpty()
-                        && list.getFirst() instanceof Number
-                        && writer.asStored(list) instanceof FloatList stored
-                ? stored
-                : value;
-    }
-
-    private void change() {
+    /** Counts a change, and the memory by which it has let the writer's buffer grow. */
+    private void count() {
         changes++;
         budget.step(STEPS);
-    }
-
-    private static long bytes(Map<String, Object> properties) {
-        return MAP + (long) ValueSizes.ENTRY * properties.size() + bytes(properties.values());
-    }
-
-    private static long bytes(Collection<Object> values) {
-        long bytes = 0;
-        for (Object value : values) {
-            bytes += ValueSizes.of(value);
-        }
-        return bytes;
-    }
-
-    /** Counts an entity whose properties are buffered without a change. */
-    private void hold(Map<Long, Long> entities, long number, Map<String, Object> properties) {
-        if (entities.containsKey(number)) {
-            change();
-        } else {
-            count(entities, number, bytes(properties));
-        }
-    }
-
-    /** Counts the present state of an entity instead of the one before. */
-    private void count(Map<Long, Long> entities, long number, long propertyBytes) {
-        change();
-        long bytes = ENTITY + propertyBytes;
-        Long before = entities.put(number, bytes);
-        compactBytes += before == null ? writer.compactEntityBytes() : 0;
-        reserve(before == null ? bytes : bytes - before);
+        long entities = writer.writtenEntities();
+        long bytes = writer.writtenBytes();
+        reserve(ENTITY * (entities - countedEntities) + COPIES * (bytes - countedBytes));
+        countedEntities = entities;
+        countedBytes = bytes;
         if (reserved > compactAt) {
             compactBuffers();
         }
@@ -194,16 +138,14 @@ public final class CountedWriter implements GraphWriter {
 
     private void compactBuffers() {
         if (writer.compact()) {
-            long buffered =
-                    Stream.concat(nodes.values().stream(), relationships.values().stream())
-                            .mapToLong(Long::longValue)
-                            .sum();
-            long freed = Math.max(0, buffered + replacedBytes - compactBytes);
-            replacedBytes = 0;
+            long freed =
+                    (ENTITY - writer.compactEntityBytes()) * (countedEntities - compactedEntities)
+                            + (COPIES - 1) * (countedBytes - compactedBytes);
             reserve(-freed);
             saved += freed;
-            compactBytes = 0;
-            List.of(nodes, relationships, created).forEach(Map::clear);
+            compactedEntities = countedEntities;
+            compactedBytes = countedBytes;
+            created.clear();
         }
         compactAt = reserved + budget.bufferBytes();
     }
@@ -219,6 +161,16 @@ public final class CountedWriter implements GraphWriter {
     }
 
     @Override
+    public long writtenEntities() {
+        return writer.writtenEntities();
+    }
+
+    @Override
+    public long writtenBytes() {
+        return writer.writtenBytes();
+    }
+
+    @Override
     public boolean storesMaps() {
         return writer.storesMaps();
     }
@@ -229,8 +181,7 @@ public final class CountedWriter implements GraphWriter {
     }
 
     @Override
-    public long createNode(Set<String> labels, Map<String, Object> given) {
-        Map<String, Object> properties = packed(given);
+    public long createNode(Set<String> labels, Map<String, Object> properties) {
         long node = writer.createNode(labels, properties);
         created.put(node, List.of(labels, properties));
         return createdNode(node, labels, properties);
@@ -238,23 +189,20 @@ public final class CountedWriter implements GraphWriter {
 
     @Override
     public long createRelationship(
-            String type, long source, long target, Map<String, Object> given) {
-        Map<String, Object> properties = packed(given);
+            String type, long source, long target, Map<String, Object> properties) {
         return createdRelationship(
                 writer.createRelationship(type, source, target, properties), properties);
     }
 
     @Override
-    public long mergeNode(Set<String> labels, Map<String, Object> given) {
-        Map<String, Object> properties = packed(given);
+    public long mergeNode(Set<String> labels, Map<String, Object> properties) {
         addMerged(List.of(labels, stored(properties)));
         return createdNode(writer.mergeNode(labels, properties), labels, properties);
     }
 
     @Override
     public long mergeRelationship(
-            String type, long source, long target, Map<String, Object> given) {
-        Map<String, Object> properties = packed(given);
+            String type, long source, long target, Map<String, Object> properties) {
         // the ends are a set, because an undirected pattern matches both directions
         addMerged(List.of(type, Set.copyOf(List.of(end(source), end(target))), stored(properties)));
         return createdRelationship(
@@ -263,54 +211,16 @@ public final class CountedWriter implements GraphWriter {
 
     @Override
     public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
-        setProperties(
-                isNode,
-                number,
-                isNode ? graph.nodeProperties(number) : graph.relationshipProperties(number),
-                assigned);
-    }
-
-    /**
-     * @param before the present properties, which the caller has read
-     */
-    public void setProperties(
-            boolean isNode,
-            long number,
-            Map<String, Object> before,
-            Map<String, @Nullable Object> assigned) {
-        long after = bytes(before);
-        long replaced = 0;
-        for (Map.Entry<String, @Nullable Object> each : assigned.entrySet()) {
-            Object old = before.get(each.getKey());
-            if (old != null) {
-                long bytes = ValueSizes.of(old);
-                replaced += bytes;
-                after -= ValueSizes.ENTRY + bytes;
-            }
-            Object value = each.getValue();
-            if (value != null) {
-                Object stored = packed(value);
-                each.setValue(stored);
-                long bytes = ValueSizes.of(stored);
-                compactBytes += bytes;
-                after += ValueSizes.ENTRY + bytes;
-            }
-        }
-        // The old values stay until the next compaction.
-        if (replaced > ENTITY) {
-            replacedBytes += replaced;
-            reserve(replaced);
-        }
         propertiesSet += assigned.size();
         writer.setProperties(isNode, number, assigned);
-        count(isNode ? nodes : relationships, number, COPIES * after);
+        count();
     }
 
     @Override
     public void addLabels(long node, Set<String> labels) {
         int before = graph.labels(node).size();
         writer.addLabels(node, labels);
-        hold(nodes, node, writer.held(true, node));
+        count();
         labelsAdded += graph.labels(node).size() - before;
     }
 
@@ -318,23 +228,21 @@ public final class CountedWriter implements GraphWriter {
     public void removeLabels(long node, Set<String> labels) {
         int before = graph.labels(node).size();
         writer.removeLabels(node, labels);
-        hold(nodes, node, writer.held(true, node));
+        count();
         labelsRemoved += before - graph.labels(node).size();
     }
 
     @Override
     public void deleteNode(long node) {
-        Map<String, Object> held = writer.held(true, node);
         writer.deleteNode(node);
         deletedNodes.add(node);
-        hold(nodes, node, held);
+        count();
     }
 
     @Override
     public void deleteRelationship(long relationship) {
-        Map<String, Object> held = writer.held(false, relationship);
         writer.deleteRelationship(relationship);
         deletedRelationships.add(relationship);
-        hold(relationships, relationship, held);
+        count();
     }
 }

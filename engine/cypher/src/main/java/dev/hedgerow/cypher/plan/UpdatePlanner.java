@@ -27,11 +27,13 @@ import dev.hedgerow.cypher.update.Merge;
 import dev.hedgerow.cypher.update.PropertyChange;
 import dev.hedgerow.cypher.update.SetProperties;
 import dev.hedgerow.cypher.update.WrittenLabels;
+import dev.hedgerow.cypher.update.WrittenProperties;
 import dev.hedgerow.cypher.value.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -131,8 +133,32 @@ final class UpdatePlanner {
         return entity;
     }
 
-    private @Nullable CompiledExpression properties(@Nullable Expression map, Scope scope) {
-        return map == null ? null : expressions.compile(map, scope);
+    private WrittenProperties properties(@Nullable Expression map, Scope scope) {
+        return switch (map) {
+            case null -> new WrittenProperties.Listed(List.of(), List.of());
+            case MapLiteral(Map<String, Expression> entries) ->
+                    new WrittenProperties.Listed(
+                            List.copyOf(entries.keySet()),
+                            compiled(entries.values().stream(), scope));
+            default -> new WrittenProperties.Mapped(expressions.compile(map, scope));
+        };
+    }
+
+    private WrittenProperties assigned(
+            List<Expression> names, List<CompiledExpression> values, Scope scope) {
+        var constant = new LinkedHashSet<String>();
+        for (Expression each : names) {
+            if (each instanceof Literal(String name)) {
+                constant.add(Names.one(name));
+            }
+        }
+        return constant.size() == names.size()
+                ? new WrittenProperties.Listed(List.copyOf(constant), values)
+                : new WrittenProperties.Named(compiled(names.stream(), scope), values);
+    }
+
+    private List<CompiledExpression> compiled(Stream<Expression> all, Scope scope) {
+        return all.map(each -> expressions.compile(each, scope)).toList();
     }
 
     private WrittenLabels labels(
@@ -268,15 +294,12 @@ final class UpdatePlanner {
                             case Clause.SetItem.Assignments(var all) ->
                                     new PropertyChange.Assignments(
                                             expressions.compile(all.getFirst().entity(), scope),
-                                            all.stream()
-                                                    .map(each ->
-                                                            expressions.compile(each.name(), scope))
-                                                    .toList(),
-                                            all.stream()
-                                                    .map(each ->
-                                                            expressions.compile(
-                                                                    each.value(), scope))
-                                                    .toList());
+                                            assigned(
+                                                    all.stream().map(each -> each.name()).toList(),
+                                                    compiled(
+                                                            all.stream().map(each -> each.value()),
+                                                            scope),
+                                                    scope));
                             case Clause.SetItem.AllProperties(var target, var value, var replace) ->
                                     new PropertyChange.AllProperties(
                                             expressions.compile(target, scope),

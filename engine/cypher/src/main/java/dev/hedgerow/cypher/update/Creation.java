@@ -13,7 +13,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes and relationships that one clause creates for a row.
@@ -28,7 +27,7 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
     }
 
     /** A node to create. */
-    public record Node(Slot slot, WrittenLabels labels, @Nullable CompiledExpression properties) {}
+    public record Node(Slot slot, WrittenLabels labels, WrittenProperties properties) {}
 
     /** A relationship to create. */
     public record Relationship(
@@ -36,21 +35,17 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
             WrittenLabels type,
             Slot source,
             Slot target,
-            @Nullable CompiledExpression properties) {}
+            WrittenProperties properties) {}
 
     BitSet reads() {
         var expressions = new ArrayList<CompiledExpression>();
         for (Node node : nodes) {
             expressions.addAll(node.labels().dynamic());
-            if (node.properties() != null) {
-                expressions.add(node.properties());
-            }
+            expressions.addAll(node.properties().expressions());
         }
         for (Relationship relationship : relationships) {
             expressions.addAll(relationship.type().dynamic());
-            if (relationship.properties() != null) {
-                expressions.add(relationship.properties());
-            }
+            expressions.addAll(relationship.properties().expressions());
         }
         var reads = SlotBits.union(SlotBits.reads(expressions), SlotBits.of(existing));
         reads.andNot(writes());
@@ -71,7 +66,7 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
         GraphWriter writer = execution.writer();
         for (Node node : nodes) {
             Map<String, Object> properties =
-                    PropertyMaps.of(node.properties(), execution, batch, row);
+                    PropertyMaps.stored(execution, node.properties().values(execution, batch, row));
             Set<String> labels = node.labels().all(execution, batch, row);
             batch.entities(node.slot().index())[row] =
                     isMerge && relationships.isEmpty()
@@ -89,7 +84,8 @@ public record Creation(List<Node> nodes, List<Relationship> relationships, List<
                                 .formatted(type));
             }
             Map<String, Object> properties =
-                    PropertyMaps.of(relationship.properties(), execution, batch, row);
+                    PropertyMaps.stored(
+                            execution, relationship.properties().values(execution, batch, row));
             batch.entities(relationship.slot().index())[row] =
                     isMerge
                             ? writer.mergeRelationship(type, source, target, properties)

@@ -12,7 +12,6 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.execution.SubqueryRun;
-import dev.hedgerow.cypher.value.Properties;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -150,13 +149,9 @@ public record Merge(
             }
         }
 
-        private void refuseNull(@Nullable CompiledExpression properties, Batch batch, int row) {
-            Object map =
-                    properties == null ? null : properties.evaluator().value(execution, batch, row);
-            if (map == null) {
-                return;
-            }
-            Properties.all(map)
+        private void refuseNull(WrittenProperties properties, Batch batch, int row) {
+            properties
+                    .values(execution, batch, row)
                     .forEach((name, value) -> {
                         if (value == null || value.equals(Double.NaN)) {
                             throw CypherError.MERGE_READ_OWN_WRITES.of(

@@ -5,13 +5,10 @@ import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
-import dev.hedgerow.cypher.value.Names;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A change of properties or labels of one entity, from {@code SET} or {@code REMOVE}. */
 public sealed interface PropertyChange {
@@ -22,14 +19,11 @@ public sealed interface PropertyChange {
     List<CompiledExpression> expressions();
 
     /** Computes all values, then sets the properties; null removes one. */
-    record Assignments(
-            CompiledExpression target,
-            List<CompiledExpression> names,
-            List<CompiledExpression> values)
+    record Assignments(CompiledExpression target, WrittenProperties properties)
             implements PropertyChange {
         @Override
         public List<CompiledExpression> expressions() {
-            return Stream.of(List.of(target), names, values).flatMap(List::stream).toList();
+            return Stream.concat(Stream.of(target), properties.expressions().stream()).toList();
         }
     }
 
@@ -58,18 +52,9 @@ public sealed interface PropertyChange {
             return;
         }
         switch (this) {
-            case Assignments(
-                            _,
-                            List<CompiledExpression> names,
-                            List<CompiledExpression> values) -> {
-                var assigned = new LinkedHashMap<String, @Nullable Object>();
-                for (int i = 0; i < names.size(); i++) {
-                    assigned.put(
-                            Names.one(names.get(i).evaluator().value(execution, batch, row)),
-                            values.get(i).evaluator().value(execution, batch, row));
-                }
-                PropertyMaps.set(execution, entity, assigned, false);
-            }
+            case Assignments(_, WrittenProperties properties) ->
+                    PropertyMaps.set(
+                            execution, entity, properties.values(execution, batch, row), false);
             case AllProperties(_, CompiledExpression value, boolean replace) -> {
                 Object map = value.evaluator().value(execution, batch, row);
                 if (map == null) {

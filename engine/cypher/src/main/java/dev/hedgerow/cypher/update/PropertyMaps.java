@@ -1,11 +1,10 @@
 package dev.hedgerow.cypher.update;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
-import dev.hedgerow.cypher.execution.Batch;
-import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
@@ -20,24 +19,19 @@ import org.jspecify.annotations.Nullable;
 public final class PropertyMaps {
     private PropertyMaps() {}
 
-    /** The properties of an entity to create; null values are absent. */
-    static Map<String, Object> of(
-            @Nullable CompiledExpression expression, Execution execution, Batch batch, int row) {
-        Object value =
-                expression == null ? null : expression.evaluator().value(execution, batch, row);
-        return stored(execution, value == null ? Map.of() : Properties.all(value));
-    }
-
     /** The entries of a map as properties, without those that are null. */
+    @SuppressWarnings({"unchecked", "NullAway"}) // The row has no null any more.
     public static Map<String, Object> stored(
             Execution execution, Map<String, ? extends @Nullable Object> map) {
-        var properties = new LinkedHashMap<String, Object>();
-        map.forEach((name, each) -> {
-            if (each != null) {
-                properties.put(name, storable(execution, name, each));
-            }
-        });
-        return properties;
+        return (Map<String, Object>)
+                (Map<String, ?>) storable(execution, map).withoutNulls(_ -> true);
+    }
+
+    private static PropertyRow storable(
+            Execution execution, Map<String, ? extends @Nullable Object> map) {
+        PropertyRow row = map instanceof PropertyRow own ? own : PropertyRow.of(map);
+        row.replaceAll((name, value) -> value == null ? null : storable(execution, name, value));
+        return row;
     }
 
     /**
@@ -61,22 +55,20 @@ public final class PropertyMaps {
                                             .formatted(ValueFormat.described(entity)));
                 };
         boolean isNode = entity instanceof NodeValue;
-        Map<String, Object> before =
-                isNode
-                        ? execution.graph().nodeProperties(number)
-                        : execution.graph().relationshipProperties(number);
-        var patch = new LinkedHashMap<String, @Nullable Object>();
+        GraphData graph = execution.graph();
+        Map<String, ? extends @Nullable Object> all = assigned;
         if (replace) {
-            before.keySet().forEach(name -> patch.put(name, null));
+            var patch = new LinkedHashMap<String, @Nullable Object>();
+            (isNode ? graph.nodeProperties(number) : graph.relationshipProperties(number))
+                    .keySet()
+                    .forEach(name -> patch.put(name, null));
+            patch.putAll(assigned);
+            all = patch;
         }
-        assigned.forEach((name, value) -> {
-            if (value != null) {
-                patch.put(name, storable(execution, name, value));
-            } else if (before.containsKey(name)) {
-                patch.put(name, null);
-            }
-        });
-        execution.writer().setProperties(isNode, number, before, patch);
+        // The removal of a missing property is no change.
+        PropertyRow row =
+                storable(execution, all).withoutNulls(name -> Properties.get(entity, name) == null);
+        execution.writer().setProperties(isNode, number, row);
     }
 
     /** The value for a property; a list is copied. */
@@ -98,8 +90,14 @@ public final class PropertyMaps {
                     "The property '%s' cannot be %s."
                             .formatted(name, ValueFormat.described(value)));
         }
-        return value instanceof List<?> list && !(list instanceof FloatList)
-                ? new ArrayList<>(list)
-                : value;
+        if (!(value instanceof List<?> list) || list instanceof FloatList) {
+            return value;
+        }
+        // No boxed copy of a vector stays in memory.
+        return !list.isEmpty()
+                        && list.getFirst() instanceof Number
+                        && execution.writer().asStored(list) instanceof FloatList packed
+                ? packed
+                : new ArrayList<>(list);
     }
 }

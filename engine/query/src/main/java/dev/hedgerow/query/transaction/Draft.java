@@ -1,8 +1,8 @@
 package dev.hedgerow.query.transaction;
 
 import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.graph.WriteOutcome;
-import java.util.List;
 
 /** One execution of a statement, before it has its locks. */
 public sealed interface Draft<T> {
@@ -12,12 +12,9 @@ public sealed interface Draft<T> {
     /**
      * The statement has run on the private version.
      *
-     * @param merged the patterns that it has created with {@code MERGE}
-     * @param bytes the memory of its changes and its result
-     * @param saved the further bytes that its changes would need with an object for each row
+     * @param resultBytes the memory of its result
      */
-    record Executed<T>(
-            T result, WritableVersion.Changes changes, List<Object> merged, long bytes, long saved)
+    record Executed<T>(T result, WritableVersion.Changes changes, Writes writes, long resultBytes)
             implements Draft<T> {}
 
     /** An earlier request with the same idempotency key has committed the statement. */

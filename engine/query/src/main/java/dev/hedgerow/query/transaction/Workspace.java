@@ -75,6 +75,9 @@ public final class Workspace implements AutoCloseable {
     /** What the rows of a large statement save as long as they are only in the columns. */
     private long savedBytes;
 
+    /** What statements have reserved for their changes, and decoded changes have not used up. */
+    private long countedBytes;
+
     private boolean wasRejected;
 
     /** What all transactions of a node use. */
@@ -268,10 +271,11 @@ public final class Workspace implements AutoCloseable {
         List<LockTable.Request> requests =
                 LockRequests.of(
                         changes,
-                        draft.merged(),
+                        draft.writes().merged(),
                         claims.changedBy(current().schema(), changes.rows()));
         long bytes =
-                draft.bytes()
+                draft.writes().bytes()
+                        + draft.resultBytes()
                         + (long) ENTRY_BYTES
                                 * (requests.size() + (isSerializable ? changes.reads().size() : 0));
         memory.reserve(bytes);
@@ -280,14 +284,15 @@ public final class Workspace implements AutoCloseable {
     }
 
     private void accept(Draft.Executed<?> draft) {
-        if (writes.size() > 0 && !draft.changes().rows().isEmpty()) {
-            // to be combined, the rows of all statements become objects
-            memory.reserve(savedBytes + draft.saved());
-            savedBytes = 0;
-        } else {
-            savedBytes += draft.saved();
-        }
-        writes.add(draft.changes());
+        savedBytes += draft.writes().saved();
+        countedBytes += draft.writes().bytes();
+        writes.add(
+                draft.changes(),
+                bytes -> {
+                    memory.reserve(Math.max(0, bytes - countedBytes));
+                    countedBytes = Math.max(0, countedBytes - bytes);
+                    savedBytes = 0;
+                });
         if (isSerializable) {
             reads.add(draft.changes().reads());
         }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,14 +55,24 @@ final class WriteSet {
                 new EntityKey.NodeKey(type.to().name(), edge.to()));
     }
 
-    void add(WritableVersion.Changes changes) {
+    /**
+     * Adds the changes of a statement. Those of several statements are decoded, because each would
+     * keep its version of the graph.
+     *
+     * @param memory is told the bytes of each decoded change
+     */
+    void add(WritableVersion.Changes changes, LongConsumer memory) {
         touched.addAll(changes.touched());
         if (size() == 0) {
             only = changes.rows();
         } else if (!changes.rows().isEmpty()) {
-            List.of(only, changes.rows())
-                    .forEach(all ->
-                            all.forEach(each -> rows.merge(each.key(), each, WriteSet::combined)));
+            for (List<Change> all : List.of(only, changes.rows())) {
+                for (Change each : all) {
+                    Change decoded = each.decoded();
+                    memory.accept(decoded.heapBytes());
+                    rows.merge(each.key(), decoded, WriteSet::combined);
+                }
+            }
             only = List.of();
         }
         for (Change change : changes.rows()) {

@@ -51,7 +51,7 @@ public final class JoinedRow {
         if (one.get(OpenRow.PROPERTIES) instanceof OpenValues.ByName own) {
             merged.put(
                     OpenRow.PROPERTIES,
-                    new OpenValues.ByName(
+                    OpenValues.ByName.of(
                             joined(OpenMerge.properties(base), own, OpenMerge.properties(other))));
             Object before = base == null ? List.of() : base.get(OpenRow.LABELS);
             if (before instanceof List
@@ -98,7 +98,7 @@ public final class JoinedRow {
         if (!OpenMerge.properties(left).isEmpty() || !OpenMerge.properties(right).isEmpty()) {
             joined.put(
                     OpenRow.PROPERTIES,
-                    new OpenValues.ByName(
+                    OpenValues.ByName.of(
                             agreed(OpenMerge.properties(left), OpenMerge.properties(right))));
         }
         return joined;
@@ -127,7 +127,7 @@ public final class JoinedRow {
             }
             var rest = new TreeMap<>(properties);
             rest.values().removeIf(UNSETTLED::equals);
-            return new OpenValues.ByName(rest);
+            return OpenValues.ByName.of(rest);
         });
         return settled;
     }

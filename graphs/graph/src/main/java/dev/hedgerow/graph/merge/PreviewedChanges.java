@@ -222,7 +222,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 case null -> {}
                 case OpenValues.ByName open ->
                         open.forEach((name, value) ->
-                                parts.put("." + name, new OpenValues.ByName(Map.of(name, value))));
+                                parts.put("." + name, OpenValues.ByName.of(Map.of(name, value))));
                 case Object value -> parts.put(":" + property.name(), value);
             }
         }

@@ -284,7 +284,7 @@ final class ThreeWayMerge {
                                                 List.of()),
                                         new Versions(base, our.labels(), their.labels())))
                         : OpenMerge.labels(OpenRow.names(base), our.labels(), their.labels());
-        return new OpenRow(our.id(), merged, our.identity(), new OpenValues.ByName(properties))
+        return new OpenRow(our.id(), merged, our.identity(), OpenValues.ByName.of(properties))
                 .values(type instanceof NodeType);
     }
 

@@ -132,7 +132,8 @@ public final class RowIdentities {
 
     private Optional<OpenRow> derive(EntityType type, OpenRow row, List<List<Object>> ends) {
         List<String> unique =
-                OpenRow.identity(rows.of(type).constraints(), row.labels(), row.properties());
+                OpenRow.identity(
+                        rows.of(type).constraints(), row.labels(), row.properties()::containsKey);
         var named =
                 new OpenRow(
                         row.id(),

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Vector;
@@ -30,7 +31,9 @@ public final class Sizes {
 
     /** The bytes of a row's values; 0 for a missing row. */
     public static long of(@Nullable Map<Integer, Object> row) {
-        return row == null ? 0 : of(row.values());
+        return row == null
+                ? 0
+                : row instanceof ColumnView<Integer> view ? view.bytes() : of(row.values());
     }
 
     /** The bytes of both versions of a changed row. */
@@ -73,7 +76,7 @@ public final class Sizes {
         return bytes;
     }
 
-    private static long ofOpen(OpenValues.ByName properties) {
+    private static long ofOpen(OpenValues.Decoded properties) {
         long bytes = 4;
         for (int i = 0; i < properties.size(); i++) {
             bytes += properties.name(i).length() + 2 + of(properties.value(i));
@@ -85,7 +88,8 @@ public final class Sizes {
         return switch (value) {
             case String text -> text.length() > LONG ? HeapSize.of(text) : text.length() + 2L;
             case Long _, UUID _ -> SMALL;
-            case OpenValues.ByName properties -> ofOpen(properties);
+            case OpenValues.Decoded properties -> ofOpen(properties);
+            case ColumnView<?> view -> view.bytes();
             case byte[] raw -> raw.length + 2L;
             case Tuple nested -> of(nested);
             case Json json -> of(json.text());

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
@@ -20,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -97,7 +97,9 @@ public final class TypeRowCodec {
 
     /** Encodes the row. A null is written if the property would get its default without it. */
     public byte[] encode(Map<Integer, Object> values) {
-        return stored(codec.encode(values));
+        TupleWriter row = begun();
+        codec.write(values, row);
+        return row.bytes();
     }
 
     /** A row for a backfill, which makes no commit and so must keep the version of the old row. */
@@ -147,10 +149,15 @@ public final class TypeRowCodec {
 
     /** The stored form of the result of a {@link RowCodec}. */
     public static byte[] stored(Tuple pairs) {
-        var row = new TupleWriter();
-        row.encoded(new byte[] {FORMAT}, 0, 1);
+        TupleWriter row = begun();
         row.elements(pairs);
         return row.bytes();
+    }
+
+    private static TupleWriter begun() {
+        var row = new TupleWriter();
+        row.encoded(new byte[] {FORMAT}, 0, 1);
+        return row;
     }
 
     /** Whether the rows of the type have further entries: unique values or indexes. */
@@ -229,7 +236,7 @@ public final class TypeRowCodec {
 
     private static <K> boolean agree(Map<K, Object> one, Map<K, Object> other, List<K> keys) {
         for (K key : keys) {
-            if (!Objects.equals(one.get(key), other.get(key))) {
+            if (!ColumnView.agree(one, other, key)) {
                 return false;
             }
         }

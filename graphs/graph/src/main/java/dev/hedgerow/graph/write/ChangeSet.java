@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ public final class ChangeSet {
     /** A node or edge that the request changes. */
     public static final class StagedEntity {
         private final Ref ref;
-        private final String place;
+        private final Supplier<String> place;
         private final @Nullable Map<Integer, Object> before;
         private final CommitTimestamp version;
         private @Nullable Map<Integer, Object> after;
@@ -43,7 +44,7 @@ public final class ChangeSet {
 
         private StagedEntity(
                 Ref ref,
-                String place,
+                Supplier<String> place,
                 @Nullable Map<Integer, Object> before,
                 CommitTimestamp version) {
             this.ref = ref;
@@ -59,7 +60,7 @@ public final class ChangeSet {
 
         /** The location of the first input row for this entity. */
         String place() {
-            return place;
+            return place.get();
         }
 
         /** The stored values; null if it does not exist. */
@@ -104,7 +105,10 @@ public final class ChangeSet {
 
     /** Adds a stored entity. */
     StagedEntity stage(
-            Ref ref, String place, @Nullable Map<Integer, Object> before, CommitTimestamp version) {
+            Ref ref,
+            Supplier<String> place,
+            @Nullable Map<Integer, Object> before,
+            CommitTimestamp version) {
         var entry = new StagedEntity(ref, place, before, version);
         staged.put(ref, entry);
         return entry;

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Reads the branch with the change set applied. Each node and edge is read from the store at most
@@ -60,6 +61,10 @@ public final class ChangeSetReader {
 
     /** Adds a stored node or edge to the change set, unless it is already there. */
     public StagedEntity take(Ref ref, String place) {
+        return take(ref, () -> place);
+    }
+
+    private StagedEntity take(Ref ref, Supplier<String> place) {
         StagedEntity known = changeSet.find(ref);
         if (known != null) {
             return known;
@@ -74,19 +79,19 @@ public final class ChangeSetReader {
     }
 
     /**
-     * The same for a row. Only the columns of open graphs have exactly what is stored, without
-     * computed vectors.
+     * The same for a row. A statement has seen its stored values, unless a later commit has changed
+     * them.
      */
     StagedEntity take(TypedRow row) {
         Change change = row.content().computed().orElse(null);
-        if (change == null
-                || !rowMapper.schema().isOpen()
-                || changeSet.find(row.ref()) != null
-                || !premises.holdFor(row.ref())) {
-            return take(row.ref(), row.place());
+        if (change == null || changeSet.find(row.ref()) != null || !premises.holdFor(row.ref())) {
+            return take(row.ref(), row::place);
         }
-        return changeSet.stage(
-                row.ref(), row.place(), change.oldValues().orElse(null), CommitTimestamp.ZERO);
+        Map<Integer, Object> before = change.oldValues().orElse(null);
+        // The new row is encoded with the values that it keeps, which the statement has not
+        // counted.
+        memory.accept(change.kind() == Change.Kind.UPDATED ? Sizes.of(before) : 0);
+        return changeSet.stage(row.ref(), row::place, before, CommitTimestamp.ZERO);
     }
 
     /**

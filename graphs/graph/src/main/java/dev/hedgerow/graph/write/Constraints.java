@@ -5,6 +5,7 @@ import dev.hedgerow.graph.migration.TypeChange;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.Violation;
@@ -45,8 +46,10 @@ public final class Constraints {
             }
             TypeChange change = rowMapper.pending().of(entry.ref().type());
             Map<Integer, Object> after = entry.after();
-            if (entry.isChanged()) {
-                rowMapper.of(entry.ref()).violations(after, entry.place()).forEach(violations::add);
+            // Few rows are invalid, and only they need their place as a text.
+            TypeRowCodec type = rowMapper.of(entry.ref());
+            if (entry.isChanged() && !type.violations(after, "").isEmpty()) {
+                type.violations(after, entry.place()).forEach(violations::add);
             }
             if (change != null && after != null && entry.isChanged()) {
                 var _ = change.prepare(after, entry.place(), violations::add);
@@ -68,12 +71,12 @@ public final class Constraints {
     private record End(DegreeLimit limit, Tuple node) {}
 
     private void cardinality() {
-        var touched = new LinkedHashMap<End, String>();
+        var touched = new LinkedHashMap<End, StagedEntity>();
         for (StagedEntity entry : changeSet.all()) {
             if (entry.isNew() || entry.isGone()) {
                 switch (entry.ref()) {
-                    case EdgeRef edge -> touch(touched, edge, entry.place());
-                    case NodeRef node when entry.isNew() -> touch(touched, node, entry.place());
+                    case EdgeRef edge -> touch(touched, edge, entry);
+                    case NodeRef node when entry.isNew() -> touch(touched, node, entry);
                     case NodeRef _ -> {}
                 }
             }
@@ -81,31 +84,31 @@ public final class Constraints {
         touched.forEach(this::count);
     }
 
-    private void touch(Map<End, String> touched, EdgeRef edge, String place) {
+    private void touch(Map<End, StagedEntity> touched, EdgeRef edge, StagedEntity cause) {
         EdgeType type = rowMapper.schema().edge(edge.type());
         for (boolean outgoing : List.of(true, false)) {
             Tuple node = outgoing ? edge.from() : edge.to();
             if (type.cardinality(outgoing).isLimited()) {
                 touched.putIfAbsent(
-                        new End(DegreeLimit.of(rowMapper.schema(), type, outgoing), node), place);
+                        new End(DegreeLimit.of(rowMapper.schema(), type, outgoing), node), cause);
             }
             for (DegreeLimit limit : rowMapper.pending().limits()) {
                 if (limit.counts(edge.type(), outgoing)) {
-                    touched.putIfAbsent(new End(limit, node), place);
+                    touched.putIfAbsent(new End(limit, node), cause);
                 }
             }
         }
     }
 
-    private void touch(Map<End, String> touched, NodeRef node, String place) {
+    private void touch(Map<End, StagedEntity> touched, NodeRef node, StagedEntity cause) {
         for (DegreeLimit limit : rowMapper.minima()) {
             if (limit.end().number() == node.type()) {
-                touched.putIfAbsent(new End(limit, node.key()), place);
+                touched.putIfAbsent(new End(limit, node.key()), cause);
             }
         }
     }
 
-    private void count(End end, String place) {
+    private void count(End end, StagedEntity cause) {
         DegreeLimit limit = end.limit();
         if (!reader.exists(new NodeRef(limit.end().number(), end.node()))) {
             return;
@@ -121,7 +124,7 @@ public final class Constraints {
                                 : reader.incoming(pair, end.node(), enough - count);
             }
         }
-        limit.check(end.node(), count, () -> place).ifPresent(violations::add);
+        limit.check(end.node(), count, cause::place).ifPresent(violations::add);
     }
 
     /** Reports an edge to a node that does not exist. */

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
@@ -67,8 +68,11 @@ final class LabelConflicts {
                 for (String label : after.labels()) {
                     OpenRow old = before.labels().contains(label) ? before : ABSENT;
                     for (String name : rows.indexed(label)) {
-                        Object value = after.properties().get(name);
-                        if (value != null && !value.equals(old.properties().get(name))) {
+                        Object value =
+                                ColumnView.agree(after.properties(), old.properties(), name)
+                                        ? null
+                                        : after.properties().get(name);
+                        if (value != null) {
                             values.add(
                                     values.size() < VALUES_MAX
                                             ? List.of(label, name, OpenValues.canonical(value))

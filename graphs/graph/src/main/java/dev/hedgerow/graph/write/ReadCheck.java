@@ -156,12 +156,16 @@ public final class ReadCheck {
 
     /** Whether the statement depends on all edges of a node. */
     private boolean hasAllEdges(Ref.NodeRef node) {
-        return rowMapper.schema().isOpen()
-                && rowMapper.schema().edges().stream()
-                        .allMatch(type ->
-                                adjacencies.contains(new Adjacency(type.number(), node.key(), true))
-                                        && adjacencies.contains(
-                                                new Adjacency(type.number(), node.key(), false)));
+        for (EdgeType type : rowMapper.schema().edges()) {
+            for (boolean outgoing : List.of(true, false)) {
+                if (type.end(outgoing).number() == node.type()
+                        && !adjacencies.contains(
+                                new Adjacency(type.number(), node.key(), outgoing))) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private EntityType type(String name) {

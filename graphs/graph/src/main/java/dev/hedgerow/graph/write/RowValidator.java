@@ -17,7 +17,6 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowIds;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
-import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
@@ -26,19 +25,16 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.RowCheck.Mode;
-import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -134,20 +130,24 @@ public final class RowValidator {
 
     /** Adds a change that a statement computed. Its values are typed, and its keys are complete. */
     public void add(Change change) {
-        switch (change) {
-            case Change.OfNode node ->
-                    add(
-                            change,
-                            ref(change),
-                            node.before().map(Node::values),
-                            node.after().map(Node::values));
-            case Change.OfEdge edge ->
-                    add(
-                            change,
-                            ref(change),
-                            edge.before().map(Edge::values),
-                            edge.after().map(Edge::values));
+        Ref ref = ref(change);
+        var row = new StatementRow(change, rowMapper.of(ref).check());
+        List<Violation> refused = row.violations();
+        refused.forEach(violations::add);
+        if (refused.isEmpty()) {
+            // A commit can have to read the old values.
+            add(
+                    new TypedRow(row.op(), ref, Optional.empty(), row),
+                    () -> Math.max(Sizes.of(row.before()), Sizes.of(row.after())));
         }
+    }
+
+    private void add(TypedRow row, LongSupplier valueBytes) {
+        bytes +=
+                taken
+                        ? 0
+                        : KEYS * (KEY_BYTES + Sizes.of(row.ref().tuple())) + valueBytes.getAsLong();
+        typed.add(row);
     }
 
     /** The stored key of the entity of a change that a statement computed. */
@@ -168,54 +168,6 @@ public final class RowValidator {
                         EntityKeyCodec.encode(type.key(), any.key()));
             }
         };
-    }
-
-    private void add(
-            Change change,
-            Ref ref,
-            Optional<Map<Integer, Object>> before,
-            Optional<Map<Integer, Object>> after) {
-        TypeRowCodec type = rowMapper.of(ref);
-        Map<Integer, @Nullable Object> given = new HashMap<>();
-        for (Property property :
-                after.isPresent() ? type.type().properties() : List.<Property>of()) {
-            Object value = after.orElseThrow().get(property.number());
-            // a new row without a property would get its default
-            boolean named =
-                    before.isEmpty()
-                            ? value != null || property.defaultValue().isPresent()
-                            : !Objects.equals(value, before.get().get(property.number()));
-            if (named) {
-                given.put(property.number(), value);
-            }
-        }
-        for (RowDefinition.ComputedVector each : type.type().shape().computedVectors()) {
-            // the statement has decided whether the vector stays with a new text
-            if (given.containsKey(each.source().number()) && before.isPresent()) {
-                given.put(each.vector().number(), after.orElseThrow().get(each.vector().number()));
-            }
-        }
-        RowOperation operation =
-                before.isEmpty()
-                        ? RowOperation.INSERT
-                        : after.isEmpty() ? RowOperation.DELETE : RowOperation.UPDATE;
-        String place = change.key().toString();
-        switch (type.check()
-                .checkTyped(given, place, before.isEmpty() ? Mode.WHOLE : Mode.PARTIAL)) {
-            case RowCheck.Row(Map<Integer, @Nullable Object> values) ->
-                    add(
-                            operation,
-                            ref,
-                            new Content(
-                                    operation,
-                                    type.check(),
-                                    place,
-                                    values,
-                                    Tuple.of(),
-                                    Optional.of(change)),
-                            Optional.empty());
-            case RowCheck.Refused(List<Violation> refused) -> refused.forEach(violations::add);
-        }
     }
 
     private void unknown(String kind, Row row, String type) {
@@ -337,18 +289,14 @@ public final class RowValidator {
         if (ref.isEmpty()) {
             unread.add();
         } else if (mode.isPresent()) {
-            bytes += taken ? 0 : KEYS * (KEY_BYTES + Sizes.of(ref.get().tuple()));
-            typed.add(
+            add(
                     new TypedRow(
-                            rowOperation,
-                            ref.get(),
-                            place,
-                            Optional.empty(),
-                            new RefusedContent()));
+                            rowOperation, ref.get(), Optional.empty(), new RefusedContent(place)),
+                    () -> 0);
         }
     }
 
-    private record RefusedContent() implements TypedRow.Content {
+    private record RefusedContent(String place) implements TypedRow.Content {
         @Override
         public Map<Integer, @Nullable Object> given() {
             return Map.of();
@@ -461,14 +409,7 @@ public final class RowValidator {
         RowCheck check = rowMapper.of(type).check();
         return switch (check.check(raw, place, mode)) {
             case RowCheck.Row(Map<Integer, @Nullable Object> values) ->
-                    Optional.of(
-                            new Content(
-                                    rowOperation,
-                                    check,
-                                    place,
-                                    values,
-                                    Tuple.of(),
-                                    Optional.empty()));
+                    Optional.of(new Content(rowOperation, check, place, values, Tuple.of()));
             case RowCheck.Refused(List<Violation> refused) -> {
                 // problems of unknown properties come first, in the order of the row
                 var unknown =
@@ -504,18 +445,9 @@ public final class RowValidator {
                     "'%s' is not a version".formatted(ifVersion.get()),
                     "take the commit id that a read gave for the row");
         }
-        if (!taken) {
-            bytes += KEYS * (KEY_BYTES + Sizes.of(ref.tuple()));
-            // the old values of a change stay in memory too
-            bytes +=
-                    Math.max(
-                            Sizes.of(content.given().values()),
-                            content.computed()
-                                    .flatMap(Change::oldValues)
-                                    .map(Sizes::of)
-                                    .orElse(0L));
-        }
-        typed.add(new TypedRow(rowOperation, ref, content.place(), version, content));
+        add(
+                new TypedRow(rowOperation, ref, version, content),
+                () -> Sizes.of(content.given().values()));
     }
 
     /**
@@ -528,24 +460,15 @@ public final class RowValidator {
             RowCheck check,
             String place,
             Map<Integer, @Nullable Object> given,
-            Tuple key,
-            Optional<Change> computed)
+            Tuple key)
             implements TypedRow.Content {
         Optional<Content> withKey(Optional<Tuple> key) {
-            return key.map(tuple -> new Content(op, check, place, given, tuple, computed));
+            return key.map(tuple -> new Content(op, check, place, given, tuple));
         }
 
         @Override
         public @Nullable Map<Integer, Object> onto(
                 @Nullable Map<Integer, Object> stored, Violations violations) {
-            // A statement's row of an open graph is complete, and has neither defaults nor computed
-            // vectors.
-            Change change = computed.orElse(null);
-            if (change != null
-                    && OpenRow.isOpen(check.type())
-                    && Objects.equals(stored, change.oldValues().orElse(null))) {
-                return change.newValues().orElseThrow();
-            }
             if (op == RowOperation.INSERT || op == RowOperation.UPSERT) {
                 return TypedRow.over(Map.of(), given);
             }

@@ -19,13 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param ifVersion the commit that must have written the stored row
  */
 public record TypedRow(
-        RowOperation op,
-        Ref ref,
-        String place,
-        Optional<CommitTimestamp> ifVersion,
-        Content content) {
+        RowOperation op, Ref ref, Optional<CommitTimestamp> ifVersion, Content content) {
     /** The properties of the row. */
     public interface Content {
+        /** Where the row comes from, for violations. */
+        String place();
+
         /** The parsed values of the row, by number of the property; null clears the value. */
         Map<Integer, @Nullable Object> given();
 
@@ -51,6 +50,10 @@ public record TypedRow(
     @Nullable Map<Integer, Object> onto(
             @Nullable Map<Integer, Object> stored, Violations violations) {
         return content.onto(stored, violations);
+    }
+
+    public String place() {
+        return content.place();
     }
 
     /** The stored values, replaced by the given ones. */

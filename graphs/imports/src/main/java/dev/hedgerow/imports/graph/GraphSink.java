@@ -215,7 +215,7 @@ public final class GraphSink implements AutoCloseable {
                 values.put(name, PropertyValues.stored(value, this::note));
             }
         });
-        byte[] stored = values.isEmpty() ? NONE : Values.encode(new OpenValues.ByName(values));
+        byte[] stored = values.isEmpty() ? NONE : Values.encode(OpenValues.ByName.of(values));
         if (stored.length > PROPERTY_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "the properties of one entity have more than %,d bytes"

@@ -41,7 +41,7 @@ final class OpenCodec {
 
     private OpenCodec() {}
 
-    static Tuple encode(OpenValues.ByName properties) {
+    static Tuple encode(OpenValues.Decoded properties) {
         var elements = new Object[2 * properties.size()];
         for (int i = 0; i < properties.size(); i++) {
             elements[2 * i] = properties.name(i);
@@ -60,7 +60,7 @@ final class OpenCodec {
         return OpenValues.ByName.ofSorted(names, values, names.length);
     }
 
-    private static Object element(Object value) {
+    static Object element(Object value) {
         return switch (value) {
             case String _, Long _, Double _, Boolean _ -> value;
             case FloatList floats -> packed(floats);

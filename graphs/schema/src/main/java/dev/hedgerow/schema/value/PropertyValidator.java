@@ -113,6 +113,18 @@ public final class PropertyValidator {
         return typed;
     }
 
+    /** Whether a value of the property's type can be invalid. */
+    public boolean hasRules() {
+        return isKey || isUnique || !ranges.isEmpty() || !rules.isEmpty();
+    }
+
+    /** Whether {@link #check} finds no violation. */
+    public boolean accepts(Object typed) {
+        var violations = new ArrayList<Violation>(0);
+        obey(typed, "", violations::add);
+        return violations.isEmpty();
+    }
+
     private void obey(Object value, String place, Consumer<Violation> violations) {
         if (value instanceof List<?> list) {
             for (Object element : list) {

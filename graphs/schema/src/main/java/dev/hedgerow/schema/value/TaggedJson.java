@@ -102,7 +102,7 @@ public final class TaggedJson {
                         "see the tagged values in 'hedgerow help open-graphs'");
             }
         }
-        return new ParseResult.Good(new OpenValues.ByName(properties));
+        return new ParseResult.Good(OpenValues.ByName.of(properties));
     }
 
     private static Object value(@Nullable Object raw) {

@@ -37,7 +37,7 @@ public final class TupleConverter {
             case Blob(byte[] bytes) -> bytes;
             case Vector(float[] components) -> bytes(components);
             case List<?> list -> Tuple.ofAll(list.stream().map(TupleConverter::element).toList());
-            case OpenValues.ByName properties -> OpenCodec.encode(properties);
+            case OpenValues.ByName properties -> OpenCodec.encode(properties.decoded());
             default -> value;
         };
     }
@@ -66,6 +66,11 @@ public final class TupleConverter {
             throw HedgerowException.causedBy(
                     e, Failure.CORRUPT, "A stored value is not of its type " + type);
         }
+    }
+
+    /** Encodes the value of one property of an open graph. */
+    public static Object openElement(Object value) {
+        return OpenCodec.element(value);
     }
 
     /** Decodes the value of one property of an open graph. */

@@ -41,7 +41,7 @@ public final class OpenMerge {
         Object value = properties(row).get(name);
         return value == null
                 ? null
-                : Map.of(OpenRow.PROPERTIES, new OpenValues.ByName(Map.of(name, value)));
+                : Map.of(OpenRow.PROPERTIES, OpenValues.ByName.of(Map.of(name, value)));
     }
 
     /**

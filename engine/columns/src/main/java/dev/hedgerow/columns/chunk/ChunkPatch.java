@@ -1,0 +1,44 @@
+package dev.hedgerow.columns.chunk;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The new values of at least one row of a chunk, in the order of the rows. Immutable. */
+public final class ChunkPatch {
+    private final int[] rows;
+    private final @Nullable Object[] values;
+
+    ChunkPatch(int[] rows, @Nullable Object[] values) {
+        this.rows = rows;
+        this.values = values;
+    }
+
+    /** The number of the chunk. */
+    public int number() {
+        return rows[0] >>> Chunk.SHIFT;
+    }
+
+    public int size() {
+        return rows.length;
+    }
+
+    /** The row at a position, within the chunk. */
+    public int place(int position) {
+        return rows[position] & Chunk.MASK;
+    }
+
+    public @Nullable Object value(int position) {
+        return values[position];
+    }
+
+    /** An earlier patch of the chunk with these values. */
+    ChunkPatch over(ChunkPatch earlier) {
+        var all = new ColumnPatch();
+        for (ChunkPatch each : List.of(earlier, this)) {
+            for (int i = 0; i < each.size(); i++) {
+                all.put(each.rows[i], each.values[i]);
+            }
+        }
+        return all.chunks().getFirst();
+    }
+}

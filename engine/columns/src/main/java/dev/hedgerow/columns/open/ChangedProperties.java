@@ -1,0 +1,174 @@
+package dev.hedgerow.columns.open;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.chunk.DoubleChunk;
+import dev.hedgerow.columns.chunk.IntChunk;
+import dev.hedgerow.columns.chunk.LongChunk;
+import dev.hedgerow.columns.chunk.TextChunk;
+import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.columns.table.OpenValueMapper;
+import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.schema.ColumnView;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.store.TupleWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two versions of the properties of a table, whose rows it shows as {@link ColumnView}s with values
+ * of the graph.
+ */
+final class ChangedProperties {
+    private static final Column NO_VALUES = Column.sparse();
+
+    private final PropertyColumns before;
+    private final PropertyColumns after;
+
+    /** Sorted. The later version has every column of the earlier one. */
+    private final String[] names;
+
+    private final Column[] oldColumns;
+    private final Column[] newColumns;
+
+    ChangedProperties(PropertyColumns before, PropertyColumns after) {
+        this.before = before;
+        this.after = after;
+        names = after.columns().keySet().toArray(new String[0]);
+        newColumns = after.columns().values().toArray(new Column[0]);
+        oldColumns = new Column[names.length];
+        Arrays.setAll(oldColumns, i -> before.columns().getOrDefault(names[i], NO_VALUES));
+    }
+
+    OpenValues.ByName before(int row) {
+        return new View(before, oldColumns, row);
+    }
+
+    OpenValues.ByName after(int row) {
+        return new View(after, newColumns, row);
+    }
+
+    private final class View extends OpenValues.ByName implements ColumnView<String> {
+        private final PropertyColumns version;
+        private final Column[] columns;
+        private final int row;
+        private long bytes = -1;
+
+        View(PropertyColumns version, Column[] columns, int row) {
+            this.version = version;
+            this.columns = columns;
+            this.row = row;
+        }
+
+        @Override
+        public OpenValues.Decoded decoded() {
+            return OpenValueMapper.typed(version.of(row)).decoded();
+        }
+
+        @Override
+        public @Nullable Object get(@Nullable Object name) {
+            Object value = name instanceof String text ? version.get(row, text) : null;
+            return value == null ? null : OpenValueMapper.typedAgain(value);
+        }
+
+        @Override
+        public List<String> names() {
+            if (version.rest().has(row)) {
+                return decoded().names();
+            }
+            var present = new ArrayList<String>();
+            for (int i = 0; i < columns.length; i++) {
+                if (columns[i].has(row)) {
+                    present.add(names[i]);
+                }
+            }
+            return present;
+        }
+
+        @Override
+        public long bytes() {
+            if (bytes < 0) {
+                long sum = 0;
+                for (int i = 0; i < columns.length; i++) {
+                    sum +=
+                            columns[i].has(row)
+                                    ? names[i].length()
+                                            + 2
+                                            + columns[i].chunk(row).bytes(row & Chunk.MASK)
+                                    : 0;
+                }
+                if (version.rest().get(row) instanceof Map<?, ?> others) {
+                    sum += HeapSize.of(others) + HeapSize.of(others.keySet());
+                }
+                bytes = sum;
+            }
+            return bytes;
+        }
+
+        @Override
+        public void write(TupleWriter out) {
+            if (version.rest().has(row)) {
+                super.write(out);
+                return;
+            }
+            int place = row & Chunk.MASK;
+            for (int i = 0; i < columns.length; i++) {
+                Chunk chunk = columns[i].chunk(row);
+                if (!chunk.has(place)) {
+                    continue;
+                }
+                out.element(names[i]);
+                switch (chunk) {
+                    case TextChunk texts ->
+                            out.text(texts.utf8(), texts.from(place), texts.to(place));
+                    case IntChunk integers -> out.integer(integers.number(place));
+                    case LongChunk integers -> out.integer(integers.number(place));
+                    case DoubleChunk floats -> out.real(floats.number(place));
+                    default ->
+                            write(
+                                    OpenValueMapper.typedAgain(
+                                            Objects.requireNonNull(chunk.get(place))),
+                                    out);
+                }
+            }
+        }
+
+        @SuppressWarnings(
+                "ReferenceEquality") // Only views of the same two versions have the same columns.
+        private boolean isTwinOf(View other) {
+            return other.row == row
+                    && (other.columns == oldColumns || other.columns == newColumns)
+                    && !before.rest().has(row)
+                    && !after.rest().has(row);
+        }
+
+        @Override
+        public boolean sharesValue(Map<String, Object> other, String name) {
+            int at = Arrays.binarySearch(names, name);
+            return other instanceof View twin
+                    && isTwinOf(twin)
+                    && (at < 0 || columns[at].hasValueOf(twin.columns[at], row));
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            if (!(other instanceof View twin && isTwinOf(twin))) {
+                return super.equals(other);
+            }
+            for (int i = 0; i < columns.length; i++) {
+                if (!columns[i].hasValueOf(twin.columns[i], row)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
+        }
+    }
+}

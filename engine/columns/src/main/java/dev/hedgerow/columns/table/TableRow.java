@@ -1,0 +1,105 @@
+package dev.hedgerow.columns.table;
+
+import dev.hedgerow.columns.chunk.Chunk;
+import dev.hedgerow.columns.vector.ComputedVectors;
+import dev.hedgerow.schema.ColumnView;
+import dev.hedgerow.schema.Property;
+import java.util.AbstractMap;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row of a typed graph, with the values of the graph by the numbers of their properties. It has
+ * no computed vectors.
+ */
+public final class TableRow extends AbstractMap<Integer, Object> implements ColumnView<Integer> {
+    private final EntityTable table;
+    private final int row;
+
+    public TableRow(EntityTable table, int row) {
+        this.table = table;
+        this.row = row;
+    }
+
+    private @Nullable Column column(@Nullable Object key) {
+        List<Property> properties = table.type().properties();
+        int number = key instanceof Integer known ? known : 0;
+        // Until a property is dropped, the numbers count the columns.
+        if (number > 0
+                && number <= properties.size()
+                && properties.get(number - 1).number() == number) {
+            return table.columns().get(number - 1);
+        }
+        for (int i = 0; i < properties.size(); i++) {
+            if (properties.get(i).number() == number) {
+                return table.columns().get(i);
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public @Nullable Object get(@Nullable Object key) {
+        Column column = column(key);
+        Object stored = column == null ? null : column.stored(row);
+        return column == null || stored == null || ComputedVectors.isComputed(stored)
+                ? null
+                : column.type().typed(stored);
+    }
+
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+        Column column = column(key);
+        return column != null
+                && column.has(row)
+                && (table.type().shape().computedVectors().isEmpty()
+                        || !ComputedVectors.isComputed(column.stored(row)));
+    }
+
+    @Override
+    public long bytes() {
+        long bytes = 2;
+        for (Column column : table.columns()) {
+            bytes += column.has(row) ? column.chunk(row).bytes(row & Chunk.MASK) : 2;
+        }
+        return bytes;
+    }
+
+    @Override
+    public boolean sharesValue(Map<Integer, Object> other, Integer key) {
+        Column own = column(key);
+        Column others = other instanceof TableRow twin && twin.row == row ? twin.column(key) : null;
+        return own != null && others != null && own.hasValueOf(others, row);
+    }
+
+    @Override
+    public Map<Integer, Object> decoded() {
+        return Column.values(table.type().properties(), table.columns(), row);
+    }
+
+    @Override
+    public Set<Entry<Integer, Object>> entrySet() {
+        return Collections.unmodifiableSet(decoded().entrySet());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        if (!(other instanceof TableRow twin)) {
+            return decoded().equals(other);
+        }
+        for (Property property : table.type().properties()) {
+            if (!ColumnView.agree(this, twin, property.number())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public int hashCode() {
+        return super.hashCode();
+    }
+}
