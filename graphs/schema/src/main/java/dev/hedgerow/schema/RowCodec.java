@@ -52,7 +52,10 @@ public final class RowCodec {
                 properties.write(out);
                 out.endNested();
             } else {
-                out.element(value == null ? null : TupleConverter.element(value));
+                out.element(
+                        value == null || value instanceof String
+                                ? value
+                                : TupleConverter.element(value));
             }
         }
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Two versions of the properties of a table, whose rows it shows as {@link ColumnView}s with values
- * of the graph.
+ * of the graph. Confined to one thread.
  */
 final class ChangedProperties {
     private static final Column NO_VALUES = Column.sparse();
@@ -33,6 +33,14 @@ final class ChangedProperties {
 
     private final Column[] oldColumns;
     private final Column[] newColumns;
+
+    /**
+     * The columns that have rows in the chunk of the last view. A chunk has one label, and so few
+     * of all columns.
+     */
+    private int[] used = {};
+
+    private int usedChunk = -1;
 
     ChangedProperties(PropertyColumns before, PropertyColumns after) {
         this.before = before;
@@ -51,16 +59,33 @@ final class ChangedProperties {
         return new View(after, newColumns, row);
     }
 
+    private int[] used(int row) {
+        if (usedChunk != row >>> Chunk.SHIFT) {
+            usedChunk = row >>> Chunk.SHIFT;
+            // A chunk never loses rows.
+            var all = new int[names.length];
+            int count = 0;
+            for (int i = 0; i < all.length; i++) {
+                all[count] = i;
+                count += newColumns[i].chunk(row).rows() > 0 ? 1 : 0;
+            }
+            used = Arrays.copyOf(all, count);
+        }
+        return used;
+    }
+
     private final class View extends OpenValues.ByName implements ColumnView<String> {
         private final PropertyColumns version;
         private final Column[] columns;
         private final int row;
+        private final int[] used;
         private long bytes = -1;
 
         View(PropertyColumns version, Column[] columns, int row) {
             this.version = version;
             this.columns = columns;
             this.row = row;
+            used = used(row);
         }
 
         @Override
@@ -80,7 +105,7 @@ final class ChangedProperties {
                 return decoded().names();
             }
             var present = new ArrayList<String>();
-            for (int i = 0; i < columns.length; i++) {
+            for (int i : used) {
                 if (columns[i].has(row)) {
                     present.add(names[i]);
                 }
@@ -92,12 +117,11 @@ final class ChangedProperties {
         public long bytes() {
             if (bytes < 0) {
                 long sum = 0;
-                for (int i = 0; i < columns.length; i++) {
+                for (int i : used) {
+                    Chunk chunk = columns[i].chunk(row);
                     sum +=
-                            columns[i].has(row)
-                                    ? names[i].length()
-                                            + 2
-                                            + columns[i].chunk(row).bytes(row & Chunk.MASK)
+                            chunk.has(row & Chunk.MASK)
+                                    ? names[i].length() + 2 + chunk.bytes(row & Chunk.MASK)
                                     : 0;
                 }
                 if (version.rest().get(row) instanceof Map<?, ?> others) {
@@ -115,7 +139,7 @@ final class ChangedProperties {
                 return;
             }
             int place = row & Chunk.MASK;
-            for (int i = 0; i < columns.length; i++) {
+            for (int i : used) {
                 Chunk chunk = columns[i].chunk(row);
                 if (!chunk.has(place)) {
                     continue;
@@ -158,7 +182,7 @@ final class ChangedProperties {
             if (!(other instanceof View twin && isTwinOf(twin))) {
                 return super.equals(other);
             }
-            for (int i = 0; i < columns.length; i++) {
+            for (int i : used) {
                 if (!columns[i].hasValueOf(twin.columns[i], row)) {
                     return false;
                 }
