@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
@@ -120,6 +123,55 @@ class OpenGraphTest {
             assertThat(TestDump.of(each.version("main").data()))
                     .isEqualTo(TestDump.of(open.version("main").data()));
         }
+    }
+
+    @Test
+    void namesWithoutAColumnAreWrittenAndFoundAsOnMaps() {
+        var model = new MemoryGraph();
+        for (String text :
+                List.of(
+                        "UNWIND range(0, 5) AS u CREATE (n:A {u: u}) FOREACH (i IN range(0, 139) | SET n['p' + i] = u + i)",
+                        "MATCH (n {u: 1}) SET n.p139 = 'a', n.p138 = [0.5], n.late = duration('P1D') REMOVE n.p137, n.p0",
+                        "UNWIND [7, 7, 8] AS k MERGE (n:A {key: k}) ON CREATE SET n.u = k ON MATCH SET n.seen = true RETURN n.u",
+                        "MATCH (n {u: 2}) SET n.p136 = 0 SET n.p136 = 138 WITH n MATCH (m {p136: 138}) RETURN m.u",
+                        "MATCH (n {u: 3}) SET n.p136 = 0 WITH n MATCH (m) WHERE m.p136 < 138 RETURN m.u",
+                        "MATCH (n {u: 4}) SET n = {u: 4, p135: 1}",
+                        "MATCH (n {u: 0}) REMOVE n.p139 SET n.p134 = 'b'",
+                        "MATCH (n {u: 4}) REMOVE n.p135 RETURN size(keys(n))")) {
+            assertThat(sorted(open.run("main", text)))
+                    .as(text)
+                    .isEqualTo(sorted(TestEngine.rows(model, text)));
+            if (text.contains("MERGE")) {
+                // The index takes a name out of the shared maps, which keep its old values.
+                open.migrate("main", "node A { p139: Any? @index }");
+            }
+            String all = "MATCH (n) RETURN [k IN coll.sort(keys(n)) | [k, n[k]]]";
+            var fromStore =
+                    new OpenStore(
+                            store,
+                            open.graph(),
+                            new GraphVersions(environment.clock(), 64 << 20),
+                            environment);
+            assertThat(sorted(fromStore.run("main", all)))
+                    .as(text)
+                    .isEqualTo(sorted(TestEngine.rows(model, all)));
+        }
+    }
+
+    @Test
+    void namesWithoutAColumnAreCharged() {
+        GraphData data = new WritableVersion(open.version("main"), environment).data();
+        String text =
+                "CREATE (n) FOREACH (i IN range(1, 1128) | SET n['%s' + i] = true)"
+                        .formatted("a".repeat(100));
+
+        Writes writes =
+                new Cypher(environment)
+                        .prepare(text, data)
+                        .execute(data, Map.of(), TestEngine.LIMITS, Dbms.NONE, _ -> true)
+                        .writes();
+
+        assertThat(writes.bytes()).isGreaterThan(1000 * 150);
     }
 
     @ParameterizedTest

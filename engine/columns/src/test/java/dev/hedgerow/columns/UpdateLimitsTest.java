@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import dev.hedgerow.cypher.CheckClock;
 import dev.hedgerow.cypher.Cypher;
-import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.TestEngine;
-import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -22,6 +20,7 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -136,10 +135,10 @@ class UpdateLimitsTest {
                 .hasMessageContaining("needs more than");
     }
 
-    /** An open graph can drop the old values, but must know that it has them. */
+    /** A statement leaves the old values in the columns, but its commit encodes them again. */
     @ParameterizedTest
-    @ValueSource(strings = {"DETACH DELETE n", "SET n:B", "REMOVE n:A"})
-    void oldValuesOfAnEntityAreCharged(String change) {
+    @ValueSource(strings = {"SET n.flag = true", "SET n:B", "REMOVE n:A"})
+    void oldValuesOfAnEntityAreChargedToTheCommit(String change) {
         var open =
                 OpenStore.create(
                         store,
@@ -150,15 +149,13 @@ class UpdateLimitsTest {
                 open.run(
                         "main",
                         "UNWIND range(1, 100) AS x CREATE (:A {e: [i IN range(1, 1536) | i * 0.5]})");
-        GraphData data = new WritableVersion(open.version("main"), environment).data();
+        var writable = new WritableVersion(open.version("main"), environment);
+        run("MATCH (n) " + change, writable.data(), 500_000);
+        WritableVersion.Changes changes = writable.finish();
 
-        Writes writes =
-                new Cypher(environment)
-                        .prepare("MATCH (n) " + change, data)
-                        .execute(data, Map.of(), TestEngine.LIMITS, Dbms.NONE, _ -> true)
-                        .writes();
-
-        assertThat(writes.bytes()).isGreaterThan(100 * 1536 * 4);
+        assertThatThrownBy(() ->
+                        ResourceAccount.upTo(500_000).bind(() -> open.commit("main", changes)))
+                .hasMessageContaining("needs more than");
     }
 
     @ParameterizedTest

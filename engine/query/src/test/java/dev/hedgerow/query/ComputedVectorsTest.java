@@ -10,6 +10,7 @@ import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -401,6 +402,22 @@ final class ComputedVectorsTest {
                 .containsExactly(List.of(vector, vector));
         assertThat(run(ViewAddress.MAIN, "MATCH (n:Note) SET n.body = 'e' RETURN n.v IS NULL"))
                 .containsExactly(List.of(true));
+    }
+
+    @Test
+    void givenVectorIsStoredAlsoIfItEqualsTheComputedOne() {
+        restart();
+        run(ViewAddress.MAIN, "CREATE (:Note {id: 1, body: 'a'})");
+        var _ = await(ViewAddress.MAIN);
+
+        run(
+                ViewAddress.MAIN,
+                "MATCH (n:Note) SET n.v = " + Arrays.toString(EmbeddingServer.vector("a")));
+
+        try (GraphView view = graph.view(ViewAddress.MAIN)) {
+            assertThat(view.node(EntityKey.NodeKey.of("Note", 1L)).orElseThrow().values())
+                    .containsValue(new Vector(EmbeddingServer.vector("a")));
+        }
     }
 
     @Test

@@ -65,13 +65,21 @@ class GraphTransactionTest {
     private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private final AtomicBoolean losesOutcome = new AtomicBoolean();
     private final AtomicReference<Runnable> beforeCommit = new AtomicReference<>(() -> {});
+    private final AtomicReference<Runnable> afterChecks = new AtomicReference<>(() -> {});
     private final Store unreliable =
             new ForwardingStore(store) {
                 @Override
                 public <T extends @Nullable Object> Outcome<T> transact(
                         TransactionOptions options, Function<Transaction, T> function) {
                     beforeCommit.getAndSet(() -> {}).run();
-                    Outcome<T> outcome = super.transact(options, function);
+                    Outcome<T> outcome =
+                            super.transact(
+                                    options,
+                                    tx -> {
+                                        T value = function.apply(tx);
+                                        afterChecks.getAndSet(() -> {}).run();
+                                        return value;
+                                    });
                     if (options.token().isPresent() && losesOutcome.getAndSet(false)) {
                         throw HedgerowException.of(Failure.OUTCOME_UNKNOWN);
                     }
@@ -95,7 +103,7 @@ class GraphTransactionTest {
         return """
         node Item { k: I64? @index  n: I64? %s  x: I64? }
         node User { mail: String? @unique }
-        node Log { n: I64? }
+        node Log { n: I64? text: String? }
         edge LINK: Item -> Item @multi
         """
                 .formatted(rule);
@@ -608,6 +616,43 @@ class GraphTransactionTest {
         }
 
         assertThat(auto("MATCH (l:Log) RETURN l.n")).isEqualTo("[[1]]");
+    }
+
+    /**
+     * The commit does not read the relationships of a deleted node. Another node shares no locks.
+     */
+    @Test
+    void detachDeleteAlsoDeletesARelationshipThatIsCreatedDuringItsCommit() {
+        for (var race : List.of(beforeCommit, afterChecks)) {
+            for (String arrow : List.of("-[:LINK]->", "<-[:LINK]-")) {
+                auto("MERGE (:Item {k: 1}) CREATE (:Item {k: 2})");
+                race.set(() ->
+                        auto(
+                                otherNode,
+                                "MATCH (a:Item {k: 1}), (b:Item {k: 2}) CREATE (a)%s(b)"
+                                        .formatted(arrow)));
+
+                auto("MATCH (b:Item {k: 2}) DETACH DELETE b");
+
+                assertThat(graph.log("main", Optional.empty(), 1).getFirst().counts().total())
+                        .isEqualTo(2);
+                assertThat(auto(node(), "RETURN COUNT { () }, COUNT { ()-->() }"))
+                        .isEqualTo("[[1, 0]]");
+            }
+        }
+    }
+
+    @Test
+    void rowsThatSeveralStatementsHaveChangedCountWithAllTheirValues() {
+        auto(
+                "UNWIND range(1, 40) AS n CREATE (:Log {n: n, text: '%s'})"
+                        .formatted("x".repeat(50_000)));
+        try (var transaction = begin()) {
+            run(transaction, "MATCH (l:Log) WHERE l.n <= 20 SET l.n = 0");
+            run(transaction, "MATCH (l:Log) WHERE l.n > 20 SET l.n = 0");
+
+            assertThat(queries.load().bytes()).isGreaterThan(40 * 50_000);
+        }
     }
 
     @Test

@@ -115,11 +115,16 @@ final class PropertyEditor {
 
     /** Sets a property to another value than it has, or removes it with null. */
     void set(int row, String name, @Nullable Object value) {
-        bytes += size(value) - size(put(row, name, value));
+        Object replaced = put(row, name, value);
+        bytes += size(name, value) - size(name, replaced);
     }
 
-    private static long size(@Nullable Object value) {
-        return value == null ? 0 : ValueSizes.of(value);
+    /** A value in the shared map also needs an entry and its own name. */
+    private long size(String name, @Nullable Object value) {
+        return value == null
+                ? 0
+                : ValueSizes.of(value)
+                        + (patches.containsKey(name) ? 0 : ValueSizes.ENTRY + ValueSizes.of(name));
     }
 
     private @Nullable Object put(int row, String name, @Nullable Object value) {
@@ -140,7 +145,7 @@ final class PropertyEditor {
                 stored.forEach((other, each) -> {
                     if (!old.columns().containsKey((String) other)) {
                         copy.put((String) other, each);
-                        bytes += ValueSizes.ENTRY + size(each);
+                        bytes += size((String) other, each);
                     }
                 });
             }

@@ -442,7 +442,7 @@ public final class Column {
 
     /**
      * A column with other values in some rows. Rows after the last one are added; unless the column
-     * is sparse, the patch has all of them.
+     * is sparse, the patch has the last new row of each chunk.
      *
      * @param check is called for each changed chunk
      */

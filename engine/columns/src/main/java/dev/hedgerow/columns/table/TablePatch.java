@@ -83,7 +83,7 @@ public final class TablePatch {
         return patches[column];
     }
 
-    /** Adds a row, whose columns must all be {@link #put}. */
+    /** Adds a row without values. */
     public int add(Added row) {
         added.add(row);
         return old.rows().size() + added.size() - 1;
@@ -98,8 +98,18 @@ public final class TablePatch {
      * values have grown.
      */
     public long put(int row, int column, @Nullable Object typed) {
+        if (typed == null && added(row) != null && !isPatched(row, column)) {
+            // The nulls of a wide type would need many times the memory that a row is charged.
+            return 0;
+        }
         Object stored = typed == null ? null : old.columns().get(column).type().stored(typed);
         return size(stored) - size(patchOf(column).put(row, stored));
+    }
+
+    /** Whether a row has got a value in a column, or has lost one. */
+    public boolean isPatched(int row, int column) {
+        ColumnPatch patch = patches[column];
+        return patch != null && patch.find(row) >= 0;
     }
 
     private static long size(@Nullable Object value) {
@@ -120,7 +130,7 @@ public final class TablePatch {
         for (int i = 0; i < patches.length; i++) {
             Object typed = values.get(properties.get(i).number());
             Object stored = typed == null ? null : old.columns().get(i).type().stored(typed);
-            if (added(row) != null || !Objects.equals(stored, given(before(row, i)))) {
+            if (!Objects.equals(stored, given(before(row, i)))) {
                 patchOf(i).put(row, stored);
             }
         }
@@ -175,10 +185,22 @@ public final class TablePatch {
         }
         var columns = new ArrayList<>(old.columns());
         for (int i = 0; i < patches.length; i++) {
+            extend(i);
             ColumnPatch patch = patches[i];
             columns.set(i, patch == null ? columns.get(i) : columns.get(i).with(patch, check));
         }
         return columns;
+    }
+
+    /** Gives a patch the last new row of each chunk, so that the column gets all new rows. */
+    private void extend(int column) {
+        int end = old.rows().size() + added.size();
+        for (int row = old.rows().size(); row < end; row++) {
+            row = Math.min(row | Chunk.MASK, end - 1);
+            if (!isPatched(row, column)) {
+                patchOf(column).put(row, null);
+            }
+        }
     }
 
     private Rows rows() {

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.ValueType;
 import java.util.AbstractMap;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class TableRow extends AbstractMap<Integer, Object> implements Colu
         Column column = column(key);
         return column != null
                 && column.has(row)
-                && (table.type().shape().computedVectors().isEmpty()
+                && (!(column.type().type() instanceof ValueType.VectorOf)
                         || !ComputedVectors.isComputed(column.stored(row)));
     }
 
@@ -72,7 +73,11 @@ public final class TableRow extends AbstractMap<Integer, Object> implements Colu
     public boolean sharesValue(Map<Integer, Object> other, Integer key) {
         Column own = column(key);
         Column others = other instanceof TableRow twin && twin.row == row ? twin.column(key) : null;
-        return own != null && others != null && own.hasValueOf(others, row);
+        // A given vector can equal the computed one, which the row does not have.
+        return own != null
+                && others != null
+                && own.hasValueOf(others, row)
+                && containsKey(key) == other.containsKey(key);
     }
 
     @Override

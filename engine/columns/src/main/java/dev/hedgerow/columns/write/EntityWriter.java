@@ -1,6 +1,5 @@
 package dev.hedgerow.columns.write;
 
-import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
@@ -267,9 +266,8 @@ final class EntityWriter implements GraphWriter {
             // A new text drops the vector that a writer gave for the old one, unless the statement
             // has given a new one.
             int vector = table.column(each.vector().name());
-            ColumnPatch given = table.patch(vector);
-            if (changed.get(table.column(each.source().name()))
-                    && (given == null || given.find(row) < 0)) {
+
+            if (changed.get(table.column(each.source().name())) && !table.isPatched(row, vector)) {
                 changed.set(vector);
             }
         }

@@ -129,9 +129,8 @@ final class PendingChanges {
      */
     boolean isStored(long node, String property) {
         TablePatch table = table(true, node);
-        ColumnPatch patch = table.patch(table.column(property));
-        return table.exists(TablesGraph.row(node))
-                && (patch == null || patch.find(TablesGraph.row(node)) < 0);
+        int row = TablesGraph.row(node);
+        return table.exists(row) && !table.isPatched(row, table.column(property));
     }
 
     private ValueIndex index(TablePatch table, int type, int column) {
@@ -159,7 +158,7 @@ final class PendingChanges {
         return (isOutgoing ? outgoing : incoming).getOrDefault(node, List.of());
     }
 
-    /** Returns the number of a new node, whose columns must all be {@link #put}. */
+    /** Returns the number of a new node, which has no values yet. */
     long createNode(EntityKey.NodeKey key) {
         long base = TablesGraph.base(tables.nodeType(key.type()));
         long number = base | changed(true, base).add(new TablePatch.Added(key, -1, -1));
