@@ -103,16 +103,11 @@ public final class OpenValues {
         public abstract List<String> names();
 
         /** Appends each name and its value as they are stored. */
-        public void write(TupleWriter out) {
+        public void write(Encoder out) {
             forEach((name, value) -> {
-                out.element(name);
-                write(value, out);
+                out.name(name);
+                out.value(value);
             });
-        }
-
-        /** Appends one value as it is stored. */
-        protected static void write(Object value, TupleWriter out) {
-            out.element(TupleConverter.openElement(value));
         }
 
         /** The same names with other values; no copy if the function returns its arguments. */
@@ -376,5 +371,36 @@ public final class OpenValues {
             case Blob(byte[] bytes) -> "Blob(" + HexFormat.of().formatHex(bytes) + ")";
             default -> type(value) + "(" + value + ")";
         };
+    }
+
+    /** Appends properties as they are stored, for modules that do not know the store. */
+    public static final class Encoder {
+        private final TupleWriter out;
+
+        Encoder(TupleWriter out) {
+            this.out = out;
+        }
+
+        /** Begins a property. One of the other methods appends its value. */
+        public void name(String name) {
+            out.element(name);
+        }
+
+        public void text(byte[] utf8, int from, int to) {
+            out.text(utf8, from, to);
+        }
+
+        public void integer(long number) {
+            out.integer(number);
+        }
+
+        public void real(double number) {
+            out.real(number);
+        }
+
+        /** Appends a value of any type. */
+        public void value(Object value) {
+            out.element(TupleConverter.openElement(value));
+        }
     }
 }

@@ -49,7 +49,7 @@ public final class RowCodec {
             out.integer(property.number());
             if (value instanceof OpenValues.ByName properties) {
                 out.beginNested();
-                properties.write(out);
+                properties.write(new OpenValues.Encoder(out));
                 out.endNested();
             } else {
                 out.element(

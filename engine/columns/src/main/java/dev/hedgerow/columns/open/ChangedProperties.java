@@ -10,7 +10,6 @@ import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.store.TupleWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -133,7 +132,7 @@ final class ChangedProperties {
         }
 
         @Override
-        public void write(TupleWriter out) {
+        public void write(OpenValues.Encoder out) {
             if (version.rest().has(row)) {
                 super.write(out);
                 return;
@@ -144,7 +143,7 @@ final class ChangedProperties {
                 if (!chunk.has(place)) {
                     continue;
                 }
-                out.element(names[i]);
+                out.name(names[i]);
                 switch (chunk) {
                     case TextChunk texts ->
                             out.text(texts.utf8(), texts.from(place), texts.to(place));
@@ -152,10 +151,9 @@ final class ChangedProperties {
                     case LongChunk integers -> out.integer(integers.number(place));
                     case DoubleChunk floats -> out.real(floats.number(place));
                     default ->
-                            write(
+                            out.value(
                                     OpenValueMapper.typedAgain(
-                                            Objects.requireNonNull(chunk.get(place))),
-                                    out);
+                                            Objects.requireNonNull(chunk.get(place))));
                 }
             }
         }
