@@ -12,8 +12,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 from typing import Any, cast
-
-import httpx
+from urllib.parse import urlencode
 
 from ._display import plain
 from .errors import AccessError, HedgerowError, UnavailableError
@@ -109,9 +108,18 @@ def _login(url: str, tokens: Mapping[str, Any], earlier: Mapping[str, str]) -> d
 
 
 def _post(endpoint: str, client: str, **form: str) -> dict[str, Any]:
+    from http.client import HTTPException
+    from urllib import request  # it knows the proxies of the environment, and is slow to import
+
+    # Unlike the default opener, this one reads no files, follows no redirect and returns errors.
+    opener = request.OpenerDirector()
+    for each in (request.ProxyHandler, request.HTTPHandler, request.HTTPSHandler):
+        opener.add_handler(each())
+    opener.add_handler(request.UnknownHandler())
     try:
-        return dict(httpx.post(endpoint, data={"client_id": client, **form}, timeout=10).json())
-    except (httpx.HTTPError, ValueError) as error:
+        with opener.open(endpoint, urlencode({"client_id": client, **form}).encode(), 10) as answer:
+            return dict(json.load(answer))
+    except (OSError, HTTPException, ValueError) as error:
         raise UnavailableError(
             f"The identity provider does not answer at {endpoint}",
             code="unavailable",

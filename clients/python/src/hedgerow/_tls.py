@@ -31,10 +31,10 @@ class _NodeContext(ssl.SSLContext):
         return super().wrap_socket(*args, **options)
 
 
-def context(address: Address) -> ssl.SSLContext:
-    """The value of httpx for ``verify``."""
+def context(address: Address) -> ssl.SSLContext | None:
+    """The settings of the connections with TLS, if there are any."""
     if not any(url.startswith("https:") for url in address.urls):
-        return ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # loading the authorities takes 0.1 s
+        return None
     if address.ca:
         try:
             return ssl.create_default_context(cafile=address.ca)

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import json
 import os
-import socket
 import tempfile
 import time
-import uuid
 import warnings
 import weakref
 import zipfile
@@ -18,13 +16,20 @@ from pathlib import Path
 from typing import IO, Any, TypeVar
 from urllib.parse import quote
 
-import httpx
-
 from ._address import Address
-from ._health import HealthCheck
+from ._health import checked
+from ._http import (
+    Body,
+    ConnectionLostError,
+    Connections,
+    Headers,
+    NotConnectedError,
+    Response,
+    form,
+)
 from ._login import explained
 from ._tls import context
-from .errors import HedgerowError, NodeError, UnavailableError, error_of
+from .errors import HedgerowError, InvalidRequestError, NodeError, UnavailableError, error_of
 
 T = TypeVar("T")
 
@@ -35,6 +40,7 @@ _FIRST_PAUSE = 0.05
 _LONGEST_PAUSE = 1.0
 #: How long a branch stays locked for the load of a node that is lost, in seconds.
 _LOST_LOCK_MAX = 25.0
+_encode = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode
 
 
 class IncompleteResponseError(UnavailableError):
@@ -73,7 +79,7 @@ class Call:
 
 def new_key() -> str:
     """An idempotency key."""
-    return uuid.uuid4().hex
+    return os.urandom(16).hex()
 
 
 def path(*segments: str) -> str:
@@ -100,30 +106,16 @@ class Transport:
         self._retry_seconds = retry_seconds
         self._node = 0
         self._reached = False
-        self.reconnect()
-
-    def reconnect(self) -> None:
-        """Uses new connections from now on, as the child of a fork must."""
-        address = self.address
-        headers = {"User-Agent": "hedgerow-python"}
-        if address.token:
-            headers["Authorization"] = f"Bearer {address.token}"
-        # A query can take minutes without a byte, so only a dead connection ends the wait.
-        self._http = httpx.Client(
-            headers=headers,
-            trust_env=self._locate is None,
-            timeout=httpx.Timeout(None, connect=5),
-            transport=httpx.HTTPTransport(verify=context(address), socket_options=_keep_alive()),
-        )
-        self._checks = {url: HealthCheck(self._http, url) for url in address.urls}
+        self._tls = context(address)
+        self._nodes: dict[str, Connections] = {}
         # In a notebook, people rarely close a client.
-        self.close = weakref.finalize(self, self._http.close)
-        self.close.atexit = self._locate is None  # a holder still sends requests at the exit
+        self.close = weakref.finalize(self, _close, self._nodes)
+        self.close.atexit = locate is None  # a holder still sends requests at the exit
 
     def json(self, call: Call) -> Any:
         """The JSON of the response."""
 
-        def read(response: httpx.Response) -> Any:
+        def read(response: Response) -> Any:
             with closing(response):
                 content = response.read()
                 try:
@@ -133,7 +125,7 @@ class Transport:
 
         return self.send(call, read)
 
-    def send(self, call: Call, read: Callable[[httpx.Response], T]) -> T:
+    def send(self, call: Call, read: Callable[[Response], T]) -> T:
         """Sends the call and reads the response.
 
         ``read`` closes the response, now or later. If the response ends too early while ``read``
@@ -158,12 +150,12 @@ class Transport:
             try:
                 response = self._send_once(url, call)
                 self._reached = arrived = True
-                if not response.is_success:
+                if not 200 <= response.status < 300:
                     with closing(response):
                         raise explained(_problem(response, call), self.address.tokens)
                 return read(response)
-            except (httpx.TransportError, IncompleteResponseError) as error:
-                refused = isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout))
+            except (ConnectionLostError, IncompleteResponseError) as error:
+                refused = isinstance(error, NotConnectedError)
                 arrived = arrived or not refused
                 was_lost = was_lost or not refused
                 failure = self._lost(url, call, arrived, error)
@@ -187,12 +179,17 @@ class Transport:
                 time.sleep(min(pause, max(0.0, deadline - now)))
                 pause = min(2 * pause, _LONGEST_PAUSE)
 
-    def _send_once(self, url: str, call: Call) -> httpx.Response:
+    def _send_once(self, url: str, call: Call) -> Response:
         """Without another node, a call waits for this one even if it is stopped."""
-        request = self._request(url, call)
-        if len(self._checks) > 1:
-            return self._checks[url].send(request)
-        return self._http.send(request, stream=True)
+        if not self.close.alive:
+            raise InvalidRequestError(
+                "The client was closed", code="invalid_request", fix="connect again"
+            )
+        node = self._nodes.get(url) or self._nodes.setdefault(url, Connections(url, self._tls))
+        request = self._request(call)
+        if len(self.address.urls) > 1:
+            return checked(node, lambda: node.send(*request))
+        return node.send(*request)
 
     def _is_repeatable(self, code: str, call: Call, was_lost: bool) -> bool:
         """Whether the same call may have another outcome soon.
@@ -207,31 +204,28 @@ class Transport:
             or (code == "outcome_unknown" and call.key is not None)
         )
 
-    def _request(self, url: str, call: Call) -> httpx.Request:
-        headers = {"Accept": call.accept}
-        if self.address.tokens is not None:
-            headers["Authorization"] = f"Bearer {self.address.tokens()}"
+    def _request(self, call: Call) -> tuple[str, str, dict[str, str], Body]:
+        headers = {"User-Agent": "hedgerow-python", "Accept": call.accept}
+        if token := self.address.tokens() if self.address.tokens else self.address.token:
+            headers["Authorization"] = f"Bearer {token}"
         if call.key is not None:
             headers["Idempotency-Key"] = call.key
         if call.lock_token is not None:
             headers["X-Materialization-Lock-Token"] = call.lock_token
-        files = []
-        for name, content in call.files:
-            content.seek(0)
-            files.append(("file", (name, content, "application/octet-stream")))
-        if call.content is not None:
-            call.content.seek(0)
-            headers["Content-Type"] = "application/octet-stream"
-        return self._http.build_request(
-            call.method,
-            url + call.path,
-            params={name: value for name, value in call.query.items() if value is not None},
-            headers=headers,
-            json=call.body() if callable(call.body) else call.body,
-            content=call.content,
-            data=dict(call.fields) or None,
-            files=files or None,
+        body: Body = ()
+        if call.files or call.fields:
+            headers["Content-Type"], body = form(call.fields, call.files)
+        elif call.content is not None:
+            headers["Content-Type"], body = "application/octet-stream", [call.content]
+        elif call.body is not None:
+            value = call.body() if callable(call.body) else call.body
+            headers["Content-Type"], body = "application/json", [_encode(value).encode()]
+        query = "&".join(
+            f"{quote(name)}={quote(_text(value), safe='')}"
+            for name, value in call.query.items()
+            if value is not None
         )
+        return call.method, f"{call.path}?{query}" if query else call.path, headers, body
 
     def _lost(self, url: str, call: Call, arrived: bool, error: Exception) -> HedgerowError:
         if "CERTIFICATE_VERIFY_FAILED" in str(error):
@@ -258,40 +252,37 @@ class Transport:
         )
 
 
-def _keep_alive() -> list[tuple[int, int, int]]:
-    """Socket options that detect a machine that is gone, after about 30 s."""
-    options = [(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)]
-    for name, value in (("TCP_KEEPIDLE", 15), ("TCP_KEEPINTVL", 5), ("TCP_KEEPCNT", 3)):
-        if hasattr(socket, name):
-            options.append((socket.IPPROTO_TCP, getattr(socket, name), value))
-    return options
+def _close(nodes: Mapping[str, Connections]) -> None:
+    for node in list(nodes.values()):
+        node.close()
 
 
-def _problem(response: httpx.Response, call: Call) -> HedgerowError:
+def _text(value: Any) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def _problem(response: Response, call: Call) -> HedgerowError:
     content = response.read()
     try:
         problem = json.loads(content)
-        return error_of(
-            {"status": response.status_code, **problem}, write=bool(call.key), key=call.key
-        )
+        return error_of({"status": response.status, **problem}, write=bool(call.key), key=call.key)
     except (ValueError, TypeError):
         return _stranger(response)
 
 
-def _stranger(response: httpx.Response) -> HedgerowError:
-    url = response.request.url
+def _stranger(response: Response) -> HedgerowError:
     return NodeError(
-        f"{url} answered with status {response.status_code}, but not like a Hedgerow node",
+        f"{response.url} answered with status {response.status}, but not like a Hedgerow node",
         code="unavailable",
         fix="check the address, and proxies between",
-        status=response.status_code,
+        status=response.status,
     )
 
 
-def lines(response: httpx.Response) -> Iterator[bytes]:
+def lines(response: Response) -> Iterator[bytes]:
     """The lines of a response. Only a line feed ends a line."""
     begun: list[bytes] = []
-    for chunk in response.iter_bytes():
+    for chunk in response.chunks():
         first, *others = chunk.split(b"\n")
         begun.append(first)
         if others:
@@ -327,12 +318,12 @@ def pages(
             return
 
 
-def download(transport: Transport, call: Call, file: str | os.PathLike[str]) -> httpx.Headers:
+def download(transport: Transport, call: Call, file: str | os.PathLike[str]) -> Headers:
     """Writes a response of JSON lines to a file, which appears only when it is complete."""
     target = Path(file)
     partial = target.with_name(f"{target.name}.{new_key()[:8]}.part")
 
-    def read(response: httpx.Response) -> httpx.Headers:
+    def read(response: Response) -> Headers:
         with closing(response), partial.open("wb") as output:
             for line in lines(response):
                 if line.startswith(b'{"problem":'):
@@ -348,16 +339,16 @@ def download(transport: Transport, call: Call, file: str | os.PathLike[str]) -> 
         partial.unlink(missing_ok=True)
 
 
-def unpack(transport: Transport, call: Call, folder: str | os.PathLike[str]) -> httpx.Headers:
+def unpack(transport: Transport, call: Call, folder: str | os.PathLike[str]) -> Headers:
     """Unpacks a ZIP response into a new or empty directory, if the response is complete."""
     target = Path(folder)
     target.mkdir(parents=True, exist_ok=True)
     if any(target.iterdir()):
         raise FileExistsError(f"{target} is not empty: export to a new directory")
 
-    def read(response: httpx.Response) -> httpx.Headers:
+    def read(response: Response) -> Headers:
         with closing(response), tempfile.TemporaryFile(dir=target) as copy:
-            copy.writelines(response.iter_bytes())
+            copy.writelines(response.chunks())
             with zipfile.ZipFile(copy) as archive:
                 if "problem.json" in archive.namelist():
                     raise error_of(json.loads(archive.read("problem.json")), write=False, key=None)
@@ -367,10 +358,10 @@ def unpack(transport: Transport, call: Call, folder: str | os.PathLike[str]) -> 
     return transport.send(replace(call, accept="application/zip"), read)
 
 
-def json_lines(response: httpx.Response) -> Iterator[Any]:
+def json_lines(response: Response) -> Iterator[Any]:
     """The values of a response with one JSON value a line. Fails if the last line is incomplete."""
     begun = b""
-    for chunk in response.iter_bytes():
+    for chunk in response.chunks():
         complete, end, rest = chunk.rpartition(b"\n")
         if not end:
             begun += chunk
@@ -382,7 +373,7 @@ def json_lines(response: httpx.Response) -> Iterator[Any]:
         raise ValueError("the last line is incomplete")
 
 
-def events(response: httpx.Response) -> Iterator[tuple[str, Any]]:
+def events(response: Response) -> Iterator[tuple[str, Any]]:
     """The names and the JSON of server-sent events."""
     name, data = "message", b""
     for line in lines(response):

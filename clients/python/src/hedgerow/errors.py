@@ -47,6 +47,10 @@ class HedgerowError(Exception):
         self.violations = violations
         self.context = dict(context or {})
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        # The default would call the constructor without its keywords.
+        return type(self).__new__, (type(self), *self.args), self.__dict__
+
     def __str__(self) -> str:
         text = plain(self.message if not self.fix else f"{self.message}: {self.fix}")
         if self.took_effect is None:

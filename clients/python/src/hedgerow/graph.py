@@ -10,10 +10,9 @@ from datetime import date, datetime, timedelta
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Literal, TypeAlias
 
-import httpx
-
 from . import _networkx
 from ._frames import Frame, write_rows
+from ._http import Response
 from ._json import build
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
@@ -187,7 +186,7 @@ class Graph:
         return StoredQueries(self._transport, self.name)
 
     def _result(self, call: Call) -> Result:
-        def read(response: httpx.Response) -> Result:
+        def read(response: Response) -> Result:
             with ResultStream(response, self._transport, call.key) as rows:
                 return rows.result()
 

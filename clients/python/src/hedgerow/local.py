@@ -91,7 +91,6 @@ class LocalClient(Client):
         self._is_temporary = False
         self._bolt_tokens = {}
         self._node.forked()
-        self._transport.reconnect()
 
 
 def open(directory: str | os.PathLike[str] | None = None, **settings: Setting) -> LocalClient:

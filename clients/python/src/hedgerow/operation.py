@@ -8,8 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
-import httpx
-
+from ._http import ConnectionLostError, Response
 from ._json import build
 from ._transport import Call, IncompleteResponseError, Transport, events, new_key, path
 from .errors import CancelledError, HedgerowError, error_of
@@ -72,7 +71,7 @@ class Operation:
                             raise error_of(data, write=False, key=None)
                         last = self._of(data)
                         yield last
-                except httpx.TransportError:
+                except ConnectionLostError:
                     continue  # the node sends the present state first
 
     def wait(self, *, progress: bool | None = None) -> Operation:
@@ -102,6 +101,9 @@ class Operation:
         error.operation = last
         raise error
 
+    def __getstate__(self) -> dict[str, Any]:
+        return {**self.__dict__, "_transport": None}  # connections stay in their process
+
     @property
     def _connection(self) -> Transport:
         if self._transport is None:
@@ -120,7 +122,7 @@ def operation_of(transport: Transport, json: Any) -> Operation:
 def await_written(call: Call, transport: Transport, title: str, shown: bool | None) -> Any:
     """Sends a long write, shows its progress, and returns the JSON of its result."""
 
-    def read(response: httpx.Response) -> Any:
+    def read(response: Response) -> Any:
         with closing(response):
             for name, data in events(response):
                 if name == "progress":

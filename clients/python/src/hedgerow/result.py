@@ -7,10 +7,9 @@ from contextlib import suppress
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, overload
 
-import httpx
-
 from . import _drawing, _frames, _networkx
 from ._display import count_text, html_table, text_table
+from ._http import ConnectionLostError, Response
 from ._json import build
 from ._transport import IncompleteResponseError, Transport, json_lines
 from .errors import InvalidRequestError, error_of
@@ -200,7 +199,7 @@ class ResultStream(Iterator[Row]):
         commit: The commit that the query reads.
     """
 
-    def __init__(self, response: httpx.Response, transport: Transport, key: str | None) -> None:
+    def __init__(self, response: Response, transport: Transport, key: str | None) -> None:
         self._response = response
         self._transport = transport  # which would close its connections without a reference
         self._lines = json_lines(response)
@@ -215,12 +214,14 @@ class ResultStream(Iterator[Row]):
     def _next(self) -> Any:
         try:
             line = next(self._lines)
-        except (StopIteration, ValueError, httpx.TransportError) as error:
+        except (StopIteration, ValueError, ConnectionLostError) as error:
             self.close()
             raise IncompleteResponseError("the result") from error
         if isinstance(line, dict) and "problem" in line:
             self.close()
-            raise error_of(line["problem"], write=self._key is not None, key=self._key)
+            # A write has ended before its response begins, so what times out here only reads.
+            is_write = self._key is not None and line["problem"].get("code") != "deadline_exceeded"
+            raise error_of(line["problem"], write=is_write, key=self._key)
         return line
 
     def __next__(self) -> Row:
@@ -232,7 +233,7 @@ class ResultStream(Iterator[Row]):
                 )
             self._summary = line["summary"]
             # only a response that was read to its end leaves its connection for the next call
-            with suppress(ValueError, httpx.TransportError):
+            with suppress(ValueError, ConnectionLostError):
                 next(self._lines, None)
             self.close()
         raise StopIteration
