@@ -63,6 +63,7 @@ from .reviews import ChangeGroup, ChangeGroups
 from .rules import GraphRules, Lifetime, MergeRule
 from .search import Hit, Passage, SearchResult
 from .sources import Source, Upstream
+from .transaction import Transaction
 from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
@@ -135,6 +136,7 @@ __all__ = [
     "Tag",
     "Task",
     "Token",
+    "Transaction",
     "UnavailableError",
     "Upstream",
     "User",

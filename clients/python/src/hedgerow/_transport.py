@@ -63,6 +63,7 @@ class Call:
         files: Names and content of files. They are read from the start for each attempt.
         content: The body as it is, read from the start for each attempt.
         key: The idempotency key of a write. ``None`` for a read.
+        is_idempotent: Whether it is a write that can be repeated without a key.
     """
 
     method: str
@@ -75,6 +76,11 @@ class Call:
     key: str | None = None
     content: IO[bytes] | None = None
     lock_token: str | None = field(default=None, repr=False)
+    is_idempotent: bool = False
+
+    @property
+    def is_write(self) -> bool:
+        return self.key is not None or self.is_idempotent
 
 
 def new_key() -> str:
@@ -163,6 +169,9 @@ class Transport:
                     raise failure from error
             except HedgerowError as error:
                 if not self._is_repeatable(error.code, call, was_lost):
+                    # A refusal by a proxy, or of the token, says nothing about the lost attempt.
+                    if unknown and (isinstance(error, NodeError) or error.status in (401, 403)):
+                        error.took_effect, error.key = None, call.key
                     raise
                 failure = error
             if failure.code == "outcome_unknown":
@@ -201,7 +210,7 @@ class Transport:
             code in _REPEATABLE
             or (code == "disk_full" and len(self.address.urls) > 1)
             or (code == "locked" and was_lost)
-            or (code == "outcome_unknown" and call.key is not None)
+            or (code == "outcome_unknown" and call.is_write)
         )
 
     def _request(self, call: Call) -> tuple[str, str, dict[str, str], Body]:
@@ -245,9 +254,9 @@ class Transport:
         return UnavailableError(
             f"The connection to {url} was lost ({error}), and no node answered"
             f" within {self._retry_seconds:g} s",
-            code="unavailable" if call.key is None else "outcome_unknown",
+            code="outcome_unknown" if call.is_write else "unavailable",
             fix="check the node, then repeat the call" + (" with the same key" if call.key else ""),
-            took_effect=False if call.key is None else None,
+            took_effect=None if call.is_write else False,
             key=call.key,
         )
 
@@ -265,7 +274,7 @@ def _problem(response: Response, call: Call) -> HedgerowError:
     content = response.read()
     try:
         problem = json.loads(content)
-        return error_of({"status": response.status, **problem}, write=bool(call.key), key=call.key)
+        return error_of({"status": response.status, **problem}, write=call.is_write, key=call.key)
     except (ValueError, TypeError):
         return _stranger(response)
 

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 if TYPE_CHECKING:
     from ._frames import Frame
     from .graph import Graph
     from .models import Commit, Diff, Review
     from .result import Result
+    from .transaction import Transaction
+
+T = TypeVar("T")
 
 
 @dataclass
@@ -40,6 +43,16 @@ class Draft:
     ) -> Result:
         """:meth:`Graph.query` on this branch."""
         return self.graph.query(cypher, parameters, at=self.name, message=message)
+
+    def transaction(self, *, message: str | None = None) -> Transaction:
+        """:meth:`Graph.transaction` on this branch."""
+        return self.graph.transaction(at=self.name, message=message)
+
+    def run_transaction(
+        self, function: Callable[[Transaction], T], *, message: str | None = None
+    ) -> T:
+        """:meth:`Graph.run_transaction` on this branch."""
+        return self.graph.run_transaction(function, at=self.name, message=message)
 
     def load(
         self,

@@ -54,7 +54,8 @@ class HedgerowError(Exception):
     def __str__(self) -> str:
         text = plain(self.message if not self.fix else f"{self.message}: {self.fix}")
         if self.took_effect is None:
-            text += f"\nIt is unknown whether the call took effect. Its key is {self.key!r}."
+            text += "\nIt is unknown whether the call took effect."
+            text += f" Its key is {self.key!r}." if self.key else ""
         return text
 
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import os
 import tempfile
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from datetime import date, datetime, timedelta
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, Literal, TypeAlias
+from typing import IO, TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
 from . import _networkx
 from ._frames import Frame, write_rows
@@ -39,9 +39,12 @@ from .reviews import Reviews
 from .rules import Rules, lifetime_json
 from .search import SearchResult, search_result
 from .stored import StoredQueries, encode_parameters, gq_file
+from .transaction import Transaction, run_retrying
 
 if TYPE_CHECKING:
     import networkx
+
+T = TypeVar("T")
 
 #: A branch, a tag, the id of a commit, or a time.
 View: TypeAlias = str | datetime | date
@@ -121,6 +124,40 @@ class Graph:
             "waitForVectors": wait_for_vectors or None,
         }
         return self._result(self._query(("query",), fields, parameters, at, timeout, key))
+
+    def transaction(
+        self, *, at: str = "main", message: str | None = None, lease: float = 10
+    ) -> Transaction:
+        """Begins a transaction for a ``with`` statement, whose end commits it.
+
+        With other writers, use :meth:`run_transaction`, which repeats it after a conflict.
+
+        Args:
+            at: The branch.
+            message: The message of the commit.
+            lease: So many seconds after this process has died or frozen, the node rolls it back.
+                At most 300. A thread renews it.
+        """
+        return Transaction(self._transport, self.name, at, message, lease)
+
+    def run_transaction(
+        self,
+        function: Callable[[Transaction], T],
+        *,
+        at: str = "main",
+        message: str | None = None,
+        lease: float = 10,
+        retry_seconds: float = 60,
+    ) -> T:
+        """Calls a function with a :meth:`transaction`, commits, and returns its result.
+
+        After a conflict or a restart of the node it calls the function again, for at most
+        ``retry_seconds``. So the function should change nothing but the graph. An unknown outcome
+        is raised, and never repeated.
+        """
+        return run_retrying(
+            lambda: self.transaction(at=at, message=message, lease=lease), function, retry_seconds
+        )
 
     def run(
         self,
@@ -381,8 +418,8 @@ class Graph:
     ) -> Iterator[Draft]:
         """A new branch for a ``with`` statement. An exception deletes it, and nothing has changed.
 
-        Others see none of its writes before the merge, and then all. Unlike a transaction it locks
-        nothing, and its reads are not validated.
+        Others see none of its writes before the merge, and then all. Its reads are not validated,
+        so two branches can both turn 10 into 9: for that, use :meth:`run_transaction`.
 
         Args:
             name: By default a random one below ``draft/``.

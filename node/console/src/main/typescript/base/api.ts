@@ -146,6 +146,16 @@ export interface Backup {
     bytes: number;
 }
 
+/** The settings of a transaction. */
+export interface BeginTransaction {
+    /** A branch, `main` when absent */
+    at?: string;
+    /** Of its commit */
+    message?: string;
+    /** How long it lives after the arrival or the end of a request, also during a statement. Default: 30,000. */
+    leaseMs?: number;
+}
+
 /** An operation for which another one waits. */
 export interface Blocker {
     id: string;
@@ -2739,6 +2749,16 @@ export interface StartOperations {
     tasks: Task[];
 }
 
+/** A statement of a transaction. */
+export interface Statement {
+    /** 1 for the first. After a repeated or skipped number the transaction is rolled back, so that no statement counts twice. */
+    number: number;
+    cypher: string;
+    parameters?: Record<string, Json>;
+    timeoutMs?: number;
+    maxRows?: number;
+}
+
 /** The time to run the query, and from request to response. */
 export interface Statistics {
     rows: number;
@@ -2854,6 +2874,13 @@ export interface Token {
 export interface TokenPage {
     tokens: Token[];
     next?: string;
+}
+
+/** A transaction. */
+export interface Transaction {
+    id: string;
+    /** Its commit; absent before that, and if it has changed nothing */
+    commit?: string;
 }
 
 /** So many graphs would move from one cell to another. */

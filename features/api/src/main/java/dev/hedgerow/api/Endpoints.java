@@ -32,6 +32,7 @@ public final class Endpoints {
                     RowEndpoints.class,
                     ImportEndpoints.class,
                     QueryEndpoints.class,
+                    TransactionEndpoints.class,
                     StoredQueryEndpoints.class,
                     MergeEndpoints.class,
                     ReviewEndpoints.class,

@@ -250,6 +250,7 @@ public final class Core {
                         new SearchResource(engine, authorizer, staleness).routes(),
                         loads.routes(),
                         cypher.routes(),
+                        new TransactionResource(this).routes(),
                         operationResource.routes(locator, tables),
                         new EventResource(engine, authorizer, operationResource, branches::reviews)
                                 .routes(),

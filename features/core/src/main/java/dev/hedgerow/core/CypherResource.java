@@ -159,7 +159,7 @@ public final class CypherResource {
                 .withMaxRows(rows);
     }
 
-    private static boolean isStreamed(Call call) {
+    static boolean isStreamed(Call call) {
         return call.accepts("application/x-ndjson");
     }
 
@@ -271,7 +271,7 @@ public final class CypherResource {
         }
     }
 
-    private static Reply whole(QueryAnswer answer, QueryViews views, boolean isStreamed) {
+    static Reply whole(QueryAnswer answer, QueryViews views, boolean isStreamed) {
         Function<QueryAnswer, Reply> reply =
                 each -> isStreamed ? views.lines(each) : Reply.ok(views.result(each));
         if (answer.committed().isEmpty() || answer.rows().isEmpty()) {

@@ -2,6 +2,7 @@ package dev.hedgerow.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.api.TransactionEndpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
@@ -66,6 +67,9 @@ final class JsonBodies {
                         .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
                         .addMixIn(Violation.class, OptionalFix.class)
                         .addMixIn(Query.class, ParameterReader.OfRequest.class)
+                        .addMixIn(
+                                TransactionEndpoints.Statement.class,
+                                ParameterReader.OfRequest.class)
                         .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                         .changeDefaultPropertyInclusion(
                                 i -> i.withValueInclusion(JsonInclude.Include.NON_ABSENT))

@@ -123,7 +123,8 @@ public final class CheckedTransaction implements AutoCloseable {
      *
      * @param key the client's idempotency key
      * @param allowsCommands false for a stored query, whose author must not administer with the
-     *     rights of whoever runs it
+     *     rights of whoever runs it, and for a transaction of several requests, whose key would not
+     *     cover them
      */
     public record OfRequest(Optional<String> key, boolean allowsCommands) {}
 
@@ -162,14 +163,19 @@ public final class CheckedTransaction implements AutoCloseable {
                                         settings.allowsCommands()
                                                 ? new Administration(engine, call(), this::change)
                                                 : Dbms.only(access.origin().actor()),
-                                        isRequest() ? Behavior.OF_REQUEST : Set.of()));
+                                        isRequest()
+                                                ? Behavior.OF_REQUEST
+                                                : settings.request().isPresent()
+                                                        ? Set.of(Behavior.PLAN_AS_ROWS)
+                                                        : Set.of()));
         if (!isRequest()) {
             engine.watchdog().add(this);
         }
     }
 
+    /** Whether it lasts for one request only. */
     private boolean isRequest() {
-        return settings.request().isPresent();
+        return settings.request().isPresent() && settings.isAutoCommit();
     }
 
     /** Cuts a query to the length of a default commit message. */
@@ -249,10 +255,15 @@ public final class CheckedTransaction implements AutoCloseable {
     /** Returns whether the command changes anything. */
     private boolean begin(Command command) {
         if (!settings.allowsCommands()) {
-            // Only a row that was written past the checks of saving has such a text.
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "A stored query cannot change indexes, constraints or databases");
+            // Of stored queries, only a row that was written past the checks of saving has such a
+            // text.
+            throw settings.isAutoCommit()
+                    ? HedgerowException.of(
+                            Failure.FORBIDDEN,
+                            "A stored query cannot change indexes, constraints or databases")
+                    : HedgerowException.of(
+                            Failure.INVALID_REQUEST,
+                            "This transaction cannot change indexes, constraints or databases. Run the statement as a query of its own.");
         }
         if (settings.isAutoCommit()) {
             return commands.execute(call(), command);

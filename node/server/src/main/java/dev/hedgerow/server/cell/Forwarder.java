@@ -25,7 +25,10 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Sends a call unchanged to another cell, with the token of its caller. */
 final class Forwarder {
@@ -95,6 +98,36 @@ final class Forwarder {
         Span span = tracer.current().child(Tracer.Kind.CLIENT, "forward");
         span.set("hedgerow.cell", cell);
         return span.around(() -> toAnyMember(visit, hop));
+    }
+
+    /** Sends a call to a member of this cell; empty if that has not got it. */
+    Optional<Reply> toMember(Visit visit, String instance) {
+        Function<Topology, Optional<Supplier<Reply>>> route =
+                topology ->
+                        topology.peer(link.self())
+                                .flatMap(peer ->
+                                        peer.members().stream()
+                                                .filter(each -> each.instance().equals(instance))
+                                                .findAny()
+                                                .map(member ->
+                                                        () ->
+                                                                forward(
+                                                                        visit,
+                                                                        new Router.Hop(
+                                                                                link.self(),
+                                                                                Optional.empty()),
+                                                                        peer,
+                                                                        member)));
+        try {
+            return route.apply(link.topology())
+                    .or(() -> route.apply(link.refresh()))
+                    .map(Supplier::get);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.UNAVAILABLE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private Reply toAnyMember(Visit visit, Router.Hop hop) {

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.GraphLocator;
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.TransactionHandle;
 import dev.hedgerow.http.Handler;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.HttpRoute;
@@ -33,6 +34,7 @@ public final class Gateway {
     private final Environment environment;
 
     private volatile @Nullable Dispatcher dispatcher;
+    private volatile @Nullable Forwarder forwarder;
 
     public Gateway(RestContext context, Environment environment) {
         this.context = context;
@@ -41,11 +43,9 @@ public final class Gateway {
 
     /** Must be called before the context opens. */
     public void open(GraphLocator fleet, CellClient client, MeterRegistry meters) {
-        var proxy =
-                new GraphProxy(
-                        fleet,
-                        new Forwarder(fleet.link(), client, meters, environment.tracer()),
-                        new Ids(environment));
+        var toOthers = new Forwarder(fleet.link(), client, meters, environment.tracer());
+        forwarder = toOthers;
+        var proxy = new GraphProxy(fleet, toOthers, new Ids(environment));
         dispatcher =
                 new Dispatcher(
                         fleet, proxy, new FleetLists(context, fleet, proxy, routes(), environment));
@@ -81,7 +81,11 @@ public final class Gateway {
     }
 
     private Reply handle(Endpoint<?, ?> endpoint, HttpCall call) {
-        Handler local = received -> context.serve(endpoint, received);
+        Handler here = received -> context.serve(endpoint, received);
+        Handler local =
+                Visit.OF_TRANSACTION.contains(endpoint)
+                        ? received -> atHolder(endpoint, here, received)
+                        : here;
         if (endpoint.site() == Endpoint.Site.NODE) {
             return local.handle(call);
         }
@@ -114,5 +118,24 @@ public final class Gateway {
                                 context.anyCaller(call),
                                 context.secret(call),
                                 hops));
+    }
+
+    /** A load balancer or another cell sends the requests of one transaction to any member. */
+    private Reply atHolder(Endpoint<?, ?> endpoint, Handler here, HttpCall call) {
+        String holder =
+                context.core()
+                        .cluster()
+                        .flatMap(cluster ->
+                                TransactionHandle.member(call.parameter("transaction"))
+                                        .filter(member -> !member.equals(cluster.self().value())))
+                        .orElse("");
+        // Only a member sends a ticket without a graph, and what it has sent is not sent on.
+        if (holder.isEmpty()
+                || (call.header(CellClient.TICKET).isPresent()
+                        && call.header(Forwarder.GRAPH).isEmpty())) {
+            return here.handle(call);
+        }
+        var visit = new Visit(endpoint, here, call, context.caller(call), context.secret(call), 0);
+        return Objects.requireNonNull(forwarder).toMember(visit, holder).orElseGet(visit::here);
     }
 }

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.api.StoredQueryEndpoints;
+import dev.hedgerow.api.TransactionEndpoints;
 import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
@@ -33,6 +34,14 @@ record Visit(
                     QueryEndpoints.QUERY,
                     StoredQueryEndpoints.RUN_GRAPH_QUERY,
                     StoredQueryEndpoints.RUN_GQ);
+
+    /** Only the member that has begun the transaction has it. */
+    static final Set<Endpoint<?, ?>> OF_TRANSACTION =
+            Set.of(
+                    TransactionEndpoints.RUN_STATEMENT,
+                    TransactionEndpoints.COMMIT_TRANSACTION,
+                    TransactionEndpoints.RENEW_TRANSACTION,
+                    TransactionEndpoints.ROLL_BACK_TRANSACTION);
 
     /**
      * Whether the call cannot change anything, so that it can be repeated. It can parse the body.

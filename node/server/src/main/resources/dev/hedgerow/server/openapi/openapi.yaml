@@ -17,6 +17,7 @@ tags:
   - {name: Row, description: "Writes and reads of nodes and edges."}
   - {name: Import, description: "Graphs that the node makes of files."}
   - {name: Query, description: "Cypher queries."}
+  - {name: Transaction, description: "Transactions of several Cypher statements."}
   - {name: StoredQuery, description: "The queries that belong to a graph, and comparisons of their results."}
   - {name: Merge, description: "Three-way merges: of a branch, and to undo or repeat a commit."}
   - {name: Review, description: "Requests to merge a branch."}
@@ -514,6 +515,64 @@ paths:
         - {name: id, in: path, required: true, description: "The id of a running query", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RunningQuery"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/transactions:
+    post:
+      tags: [Transaction]
+      operationId: beginTransaction
+      description: "Begins a serializable transaction on a branch. Its statements read the head as it was at the first of them, and their own changes, which become one commit.\n\nIt is rolled back by a statement that fails, and when its lease ends. After `transaction_conflict` from any of its requests, nothing was written: run it again."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/BeginTransaction"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Transaction"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/transactions/{transaction}/statements:
+    post:
+      tags: [Transaction]
+      operationId: runStatement
+      description: "Runs a statement, and answers like a query. It cannot change indexes, constraints or databases."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: transaction, in: path, required: true, schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Statement"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryResult"}}, "application/x-ndjson": {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array}]}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/transactions/{transaction}/commit:
+    post:
+      tags: [Transaction]
+      operationId: commitTransaction
+      description: "Commits a transaction. For 24 hours, and also after a restart, a repeated request gets the same commit. A cluster answers `outcome_unknown` if it has lost the transaction and finds no commit."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: transaction, in: path, required: true, description: "Its id. Only the token that has begun it can use it.", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Transaction"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/transactions/{transaction}/renew:
+    post:
+      tags: [Transaction]
+      operationId: renewTransaction
+      description: "Renews the lease of a transaction."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: transaction, in: path, required: true, description: "Its id. Only the token that has begun it can use it.", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Transaction"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/transactions/{transaction}:
+    delete:
+      tags: [Transaction]
+      operationId: rollBackTransaction
+      description: "Rolls a transaction back, and ends its running statement. This has no effect on one that has ended."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: transaction, in: path, required: true, description: "Its id. Only the token that has begun it can use it.", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Transaction"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/queries:
     get:
@@ -2372,6 +2431,14 @@ components:
         commit: {type: string, description: "The newest transaction in the backup"}
         at: {type: string, format: date-time}
         bytes: {type: integer}
+    BeginTransaction:
+      description: "The settings of a transaction."
+      type: object
+      properties:
+        at: {type: string, description: "A branch, `main` when absent"}
+        message: {type: string, maxLength: 4096, description: "Of its commit"}
+        leaseMs: {type: integer, minimum: 100, maximum: 300000, description: "How long it lives after the arrival or the end of a request, also during a statement. Default: 30,000."}
+      additionalProperties: false
     Blocker:
       description: "An operation for which another one waits."
       type: object
@@ -4665,6 +4732,17 @@ components:
       properties:
         tasks: {type: array, items: {$ref: "#/components/schemas/Task"}, minItems: 1, maxItems: 100}
       additionalProperties: false
+    Statement:
+      description: "A statement of a transaction."
+      type: object
+      required: [number, cypher]
+      properties:
+        number: {type: integer, minimum: 1, description: "1 for the first. After a repeated or skipped number the transaction is rolled back, so that no statement counts twice."}
+        cypher: {type: string, maxLength: 65536}
+        parameters: {type: object}
+        timeoutMs: {type: integer, minimum: 1, maximum: 300000}
+        maxRows: {type: integer, minimum: 1, maximum: 1000000}
+      additionalProperties: false
     Statistics:
       description: "The time to run the query, and from request to response."
       type: object
@@ -4778,6 +4856,13 @@ components:
       properties:
         tokens: {type: array, items: {$ref: "#/components/schemas/Token"}}
         next: {type: string}
+    Transaction:
+      description: "A transaction."
+      type: object
+      required: [id]
+      properties:
+        id: {type: string}
+        commit: {type: string, description: "Its commit; absent before that, and if it has changed nothing"}
     Transfer:
       description: "So many graphs would move from one cell to another."
       type: object

@@ -74,7 +74,25 @@ final class BoltClusterTest {
     @Test
     void membersShareTransactionsAndLocks() throws Exception {
         everyMemberListsAndTerminatesTheTransactionsOfAll();
+        anyMemberTakesTheRequestsOfATransactionOverHttp();
         oneMemberHasTheLocksOfAGraphAndAnotherTakesOver();
+    }
+
+    private void anyMemberTakesTheRequestsOfATransactionOverHttp() {
+        String token = members.getFirst().token();
+        String all = "/v1/graphs/balanced/transactions";
+        members.getFirst().post("/v1/graphs", Map.of("name", "balanced"));
+        String transaction =
+                all + "/" + members.getLast().ask(token, "POST", all, Map.of()).text("id");
+        for (int number = 1; number <= members.size(); number++) {
+            var statement = Map.of("number", number, "cypher", INCREMENT + " RETURN c.n");
+            LiveServer.Answer answer =
+                    members.get(number - 1)
+                            .ask(token, "POST", transaction + "/statements", statement);
+            assertThat(answer.json().at("/rows/0/0").asInt(0)).as(answer.body()).isEqualTo(number);
+        }
+        assertThat(members.get(1).ask(token, "POST", transaction + "/commit", null).text("commit"))
+                .startsWith("co_");
     }
 
     private void oneMemberHasTheLocksOfAGraphAndAnotherTakesOver() throws Exception {

@@ -494,6 +494,17 @@ class OpenapiLiveTest {
             recorded("acquireLock", server.post(graph + "/lock", Map.of("holder", "tour")));
             recorded("showLock", server.get(graph + "/lock"));
             recorded("releaseLock", server.delete(graph + "/lock"));
+            String id =
+                    recorded("beginTransaction", server.post(graph + "/transactions", Map.of()))
+                            .text("id");
+            String transaction = graph + "/transactions/" + id;
+            recorded(
+                    "runStatement",
+                    server.post(
+                            transaction + "/statements", Map.of("number", 1, "cypher", cypher)));
+            recorded("renewTransaction", server.post(transaction + "/renew", ""));
+            recorded("commitTransaction", server.post(transaction + "/commit", ""));
+            recorded("rollBackTransaction", server.delete(transaction));
             recorded("listQueries", server.get("/v1/queries"));
             recorded("cancelQuery", server.delete("/v1/queries/none"));
             recorded("showGraph", server.get(graph));

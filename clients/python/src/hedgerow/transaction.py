@@ -1,0 +1,193 @@
+"""Transactions of several Cypher statements."""
+
+from __future__ import annotations
+
+import random
+import threading
+import time
+import weakref
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from types import TracebackType
+from typing import Any, TypeVar
+
+from ._http import Response
+from ._transport import Call, Transport, path
+from .errors import ConflictError, HedgerowError, InvalidRequestError, UnavailableError
+from .result import Result, ResultStream
+from .stored import encode_parameters
+
+T = TypeVar("T")
+
+_CONFLICT = "transaction_conflict"
+_RENEWALS_A_LEASE = 5
+_FIRST_PAUSE = 0.004
+_LONGEST_PAUSE = 1.0
+
+
+class Transaction:
+    """A serializable transaction on one branch. :meth:`Graph.transaction` begins it.
+
+    Its statements see one state of the branch and their own changes, which become one commit. A
+    statement that fails rolls it back. Not thread-safe.
+
+    Attributes:
+        committed: The id of its commit. ``None`` before that, and if it has changed nothing.
+    """
+
+    def __init__(
+        self, transport: Transport, graph: str, at: str, message: str | None, lease: float
+    ) -> None:
+        body = {"at": at, "leaseMs": round(lease * 1000)} | ({"message": message} if message else {})
+        begun = transport.json(Call("POST", path("graphs", graph, "transactions"), body=body))
+        self.committed: str | None = None
+        self._transport = transport
+        self._id: str = begun["id"]
+        self._path = path("graphs", graph, "transactions", self._id)
+        self._statements = 0
+        self._failure: BaseException | None = None
+        self._is_open = True
+        self._may_have_committed = False
+        ended = threading.Event()
+        # A transaction that its user has dropped ends with its lease.
+        self._stop_renewing = weakref.finalize(self, ended.set)
+        threading.Thread(
+            target=_renew, args=(transport, self._path, lease, ended), name="hedgerow", daemon=True
+        ).start()
+
+    def query(
+        self,
+        cypher: str,
+        parameters: Mapping[str, Any] | None = None,
+        *,
+        timeout: float | None = None,
+    ) -> Result:
+        """Runs a statement, and reads all rows. The arguments are those of :meth:`Graph.query`.
+
+        Raises:
+            ConflictError: With the code ``transaction_conflict``: run the transaction again.
+        """
+        self._require_open()
+        self._statements += 1
+
+        def read(response: Response) -> Result:
+            with ResultStream(response, self._transport, None) as rows:
+                return rows.result()
+
+        try:
+            body: dict[str, Any] = {"number": self._statements, "cypher": cypher}
+            if parameters:
+                body["parameters"] = encode_parameters(parameters)
+            if timeout is not None:
+                body["timeoutMs"] = max(1, round(timeout * 1000))
+            address, form = f"{self._path}/statements", {"values": "typed"}
+            call = Call("POST", address, form, body, accept="application/x-ndjson")
+            return self._transport.send(call, read)
+        except BaseException as error:
+            self._failure = error
+            self.rollback()
+            if isinstance(error, HedgerowError) and error.code == "outcome_unknown":
+                # Only the statement is lost. Without a commit, nothing was written.
+                self._failure = ConflictError(
+                    "The transaction was rolled back, because its node did not answer",
+                    code=_CONFLICT,
+                    fix="run it again",
+                )
+                raise self._failure from error
+            raise
+
+    def commit(self) -> None:
+        """Commits. The end of a ``with`` statement does that.
+
+        Raises:
+            ConflictError: With the code ``transaction_conflict``: run the transaction again.
+            UnavailableError: With the code ``outcome_unknown``: it may have committed. Another
+                call of this method asks again.
+        """
+        if not self._may_have_committed:
+            self._require_open()
+        was_unknown, self._may_have_committed, self._is_open = self._may_have_committed, True, False
+        try:
+            call = Call("POST", f"{self._path}/commit", is_idempotent=True)
+            self.committed = self._transport.json(call).get("commit")
+        except HedgerowError as error:
+            if error.code == _CONFLICT or (error.took_effect is False and not was_unknown):
+                self._may_have_committed, self._failure = False, error
+                self._roll_back()
+                raise
+            raise UnavailableError(
+                f"The transaction may or may not have committed. {error.message.rstrip('.')}",
+                code="outcome_unknown",
+                fix="call commit() again to learn it, and do not run it again before",
+                took_effect=None,
+                status=error.status,
+            ) from error
+        finally:
+            self._stop_renewing()
+
+    def rollback(self) -> None:
+        """Discards the changes, unless it has ended. An exception in a ``with`` statement does."""
+        if self._is_open:
+            self._is_open = False
+            self._stop_renewing()
+            self._roll_back()
+
+    def _roll_back(self) -> None:
+        with suppress(HedgerowError):  # then its lease ends
+            self._transport.json(Call("DELETE", self._path))
+
+    def _require_open(self) -> None:
+        failure = self._failure
+        if isinstance(failure, HedgerowError) and failure.code == _CONFLICT:
+            raise failure
+        if not self._is_open:
+            raise InvalidRequestError(
+                "The transaction has ended"
+                if failure is None
+                else "The transaction was rolled back, because a part of it has failed",
+                code="wrong_state",
+                fix="begin another one",
+            ) from failure
+
+    def __enter__(self) -> Transaction:
+        return self
+
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
+    ) -> None:
+        if error is not None:
+            self.rollback()
+        elif self._is_open or self._failure is not None:
+            # A failure that the block has caught must not look like a commit.
+            self.commit()
+
+
+def _renew(transport: Transport, address: str, lease: float, ended: threading.Event) -> None:
+    while not ended.wait(lease / _RENEWALS_A_LEASE):
+        try:
+            transport.json(Call("POST", f"{address}/renew"))
+        except HedgerowError as error:
+            if not isinstance(error, UnavailableError):
+                return  # the next statement learns why
+
+
+def run_retrying(begin: Callable[[], Transaction], work: Callable[[Transaction], T], seconds: float) -> T:
+    """Runs work in transactions until one commits, with exponential backoff and full jitter."""
+    deadline: float | None = None
+    pause = _FIRST_PAUSE
+    while True:
+        transaction = begin()
+        try:
+            with transaction:
+                return work(transaction)
+        except ConflictError as error:
+            deadline = deadline or time.monotonic() + seconds
+            # The work can have met the conflict of another transaction, also after its own commit.
+            is_own = error is transaction._failure
+            if error.code != _CONFLICT or not is_own or time.monotonic() >= deadline:
+                raise
+        time.sleep(random.uniform(0, pause))
+        pause = min(2 * pause, _LONGEST_PAUSE)
