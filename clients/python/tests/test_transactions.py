@@ -228,7 +228,11 @@ def test_exceptions_can_be_pickled(shop: Graph) -> None:
         shop.load({"Customer": [{"id_": "a", "visits": "many"}]})
 
     copy = pickle.loads(pickle.dumps(caught.value))
-    assert (type(copy), str(copy), vars(copy)) == (caught.type, str(caught.value), vars(caught.value))
+    assert (type(copy), str(copy), vars(copy)) == (
+        caught.type,
+        str(caught.value),
+        vars(caught.value),
+    )
 
 
 def test_read_that_times_out_has_no_effect(shop: Graph) -> None:

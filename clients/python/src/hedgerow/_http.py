@@ -1,31 +1,35 @@
-"""HTTP/1.1 connections to one node, on ``http.client``."""
+"""HTTP/1.1 connections to one node."""
 
 from __future__ import annotations
 
-import http.client
 import os
 import re
 import select
 import socket
-import ssl
 from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import IO
+from typing import IO, TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from .errors import InvalidRequestError
 
+if TYPE_CHECKING:
+    import ssl
+
 _CONNECT_MAX = 5.0
 _IDLE_MAX = 32
 _PART = 1 << 18
+_LINE_MAX = 1 << 16
+_FIELDS_MAX = 200
 _PRINTABLE = re.compile("[ -~]*")
 #: In the name of a form's part, as browsers escape them.
 _ESCAPES = {code: f"%{code:02X}" for code in (*range(0x20), ord('"'))} | {ord("\\"): "\\\\"}
 
 #: Bytes, and files that are sent from their start.
 Body = Sequence[bytes | IO[bytes]]
-Headers = http.client.HTTPMessage
+#: By their names in lower case.
+Headers = dict[str, str]
 
 
 class ConnectionLostError(Exception):
@@ -37,54 +41,104 @@ class NotConnectedError(ConnectionLostError):
 
 
 class Response:
-    """A response whose body is read while it arrives. Closing it early ends its connection."""
+    """A response whose body is read while it arrives. Closing it early ends its connection.
 
-    def __init__(
-        self, node: Connections, connection: socket.socket, raw: http.client.HTTPResponse, url: str
-    ) -> None:
-        self._node = node
-        self._connection: socket.socket | None = connection
-        self._raw = raw
+    ``http.client`` parses headers as those of a mail, which was a third of a small call.
+    """
+
+    _connection: socket.socket | None = None
+
+    def __init__(self, node: Connections, connection: socket.socket, method: str, url: str) -> None:
         self.url = url
-        self.status = raw.status
-        self.headers = raw.headers
+        self._node = node
+        self._input = connection.makefile("rb")
+        try:
+            self.status = 100
+            while self.status < 200:
+                version, status, *_ = self._line().split(None, 2)
+                if not version.startswith("HTTP/1."):
+                    raise ValueError("the response is not HTTP")
+                self.status, self.headers = int(status), self._fields()
+            self._is_chunked = "chunked" in self.headers.get("transfer-encoding", "").lower()
+            length = self.headers.get("content-length")
+            #: Of the body; ``None`` if chunks or the end of the connection mark its end.
+            self._length = None if length is None or self._is_chunked else int(length)
+        except BaseException:
+            self._input.close()
+            raise
+        if method == "HEAD" or self.status in (204, 304):
+            self._is_chunked, self._length = False, 0
+        self._is_last = (
+            version == "HTTP/1.0" or "close" in self.headers.get("connection", "").lower()
+        )
+        self._connection = connection
+
+    def _line(self) -> str:
+        line = self._input.readline(_LINE_MAX)
+        if not line.endswith(b"\n"):
+            raise ValueError("the response is incomplete" if line else "the node has closed it")
+        return line.decode("latin-1").strip()
+
+    def _fields(self) -> Headers:
+        fields = {}
+        for _ in range(_FIELDS_MAX):
+            name, colon, value = self._line().partition(":")
+            if not colon:
+                return fields
+            fields[name.lower()] = value.strip()
+        raise ValueError("the response has too many headers")
 
     @property
     def is_closed(self) -> bool:
         return self._connection is None
 
     def chunks(self) -> Iterator[bytes]:
-        """The parts of the body as they arrive."""
-        raw = self._raw
+        """The parts of the body as they arrive (RFC 9112, 6 and 7.1)."""
+        last = b""
         try:
-            while chunk := raw.read1(_PART):
-                if raw.length == 0:
-                    # the reader may stop here, and the connection is ready for the next request
-                    self._end(is_complete=True)
-                    yield chunk
-                    return
-                yield chunk
-        except (OSError, http.client.HTTPException) as error:
+            if self._is_chunked:
+                while size := int(self._line().partition(";")[0], 16):
+                    while size:
+                        part = self._part(size)
+                        size -= len(part)
+                        yield part
+                    self._line()
+                self._fields()
+            elif self._length is None:
+                self._is_last = True
+                yield from iter(lambda: self._input.read1(_PART), b"")
+            else:
+                while self._length:
+                    last = self._part(self._length)
+                    self._length -= len(last)
+                    if self._length:
+                        yield last
+        except (OSError, ValueError) as error:
             self.close()
-            raise ConnectionLostError(str(error) or type(error).__name__) from error
-        is_complete = not raw.length
-        self._end(is_complete)
-        if not is_complete:
-            raise ConnectionLostError("the response is incomplete")
+            raise ConnectionLostError(str(error)) from error
+        # Its reader may stop at the last part, and the connection is ready for the next request.
+        self._end(is_reusable=not self._is_last)
+        if last:
+            yield last
+
+    def _part(self, size: int) -> bytes:
+        if size < 0 or not (part := self._input.read1(min(size, _PART))):
+            raise ValueError("the response is incomplete")
+        return part
 
     def read(self) -> bytes:
         return b"".join(self.chunks())
 
     def close(self) -> None:
-        self._end(is_complete=False)
+        self._end(is_reusable=False)
 
     __del__ = close
 
-    def _end(self, is_complete: bool) -> None:
+    def _end(self, is_reusable: bool) -> None:
         connection, self._connection = self._connection, None
         if connection:
-            self._raw.close()
-            self._node.release(connection, is_complete and not self._raw.will_close)
+            self._input.close()
+            self._node.release(connection, is_reusable)
 
 
 class Connections:
@@ -130,20 +184,15 @@ class Connections:
                     fix="use printable ASCII in tokens, keys and paths",
                 )
         connection = self._kept() or self._connect(timeout or _CONNECT_MAX)
-        raw = http.client.HTTPResponse(connection, method=method)
         try:
             if connection.gettimeout() != timeout:
                 connection.settimeout(timeout)
-            # A node that refuses a request does not read its body, but its answer says why.
-            with suppress(BrokenPipeError, ConnectionResetError, ssl.SSLEOFError):
-                _write(connection, "\r\n".join([*lines, "", ""]).encode(), body)
-            raw.begin()
-            return Response(self, connection, raw, self.url + target)
+            _write(connection, "\r\n".join([*lines, "", ""]).encode(), body)
+            return Response(self, connection, method, self.url + target)
         except BaseException as error:
-            raw.close()
             self.release(connection, False)
-            if isinstance(error, (OSError, http.client.HTTPException)):
-                raise ConnectionLostError(str(error) or type(error).__name__) from error
+            if isinstance(error, (OSError, ValueError)):
+                raise ConnectionLostError(str(error)) from error
             raise
 
     def _kept(self) -> socket.socket | None:
@@ -216,9 +265,18 @@ def _write(connection: socket.socket, pending: bytes, body: Body) -> None:
             continue
         part.seek(0)
         while chunk := part.read(_PART):
-            connection.sendall(pending + chunk)
+            if not _sent(connection, pending + chunk):
+                return
             pending = b""
-    connection.sendall(pending)
+    _sent(connection, pending)
+
+
+def _sent(connection: socket.socket, data: bytes) -> bool:
+    try:
+        connection.sendall(data)
+    except OSError:  # a node that refuses a request does not read its body, but its answer says why
+        return False
+    return True
 
 
 def form(

@@ -615,7 +615,7 @@ class Graph:
             raise ValueError("export() writes on this machine: use start_export() for S3")
         call = Call("GET", self._path("export"), {"at": view(at), "format": format})
         write = download if format == "jsonl" else unpack
-        return write(self._transport, call, file)["Hedgerow-Commit"]
+        return write(self._transport, call, file)["hedgerow-commit"]
 
     def start_export(
         self,

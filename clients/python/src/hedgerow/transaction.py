@@ -38,7 +38,9 @@ class Transaction:
     def __init__(
         self, transport: Transport, graph: str, at: str, message: str | None, lease: float
     ) -> None:
-        body = {"at": at, "leaseMs": round(lease * 1000)} | ({"message": message} if message else {})
+        body = {"at": at, "leaseMs": round(lease * 1000)} | (
+            {"message": message} if message else {}
+        )
         begun = transport.json(Call("POST", path("graphs", graph, "transactions"), body=body))
         self.committed: str | None = None
         self._transport = transport
@@ -174,7 +176,9 @@ def _renew(transport: Transport, address: str, lease: float, ended: threading.Ev
                 return  # the next statement learns why
 
 
-def run_retrying(begin: Callable[[], Transaction], work: Callable[[Transaction], T], seconds: float) -> T:
+def run_retrying(
+    begin: Callable[[], Transaction], work: Callable[[Transaction], T], seconds: float
+) -> T:
     """Runs work in transactions until one commits, with exponential backoff and full jitter."""
     deadline: float | None = None
     pause = _FIRST_PAUSE

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A statement that is ready to send its rows. A read-only statement sends them while it runs. */
 public final class QueryStream {
-    private static final int PAGE_ROWS = 1_000;
+    /** A page has so many rows, unless it is the last one or has large values. */
+    public static final int PAGE_ROWS = 1_000;
+
     private static final long PAGE_BYTES = 256 << 10;
 
     private final GraphVersion version;

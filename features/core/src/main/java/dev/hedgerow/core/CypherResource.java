@@ -307,7 +307,10 @@ public final class CypherResource {
                                 for (List<@Nullable Object> row : rows) {
                                     lines.line(cells.row(row));
                                 }
-                                lines.flush();
+                                // The summary follows a page that is not full at once.
+                                if (rows.size() >= QueryStream.PAGE_ROWS) {
+                                    lines.flush();
+                                }
                             });
             lines.line(QueryLine.of(views.summary(stream, summary)));
         });

@@ -94,7 +94,7 @@ final class TransactionResource {
         var ofRequest = new CheckedTransaction.OfRequest(Optional.of(key), false);
         leased.begin(
                 key,
-                call.principal().account(),
+                new LeasedTransactions.Owner(call.principal().tenant(), call.principal().account()),
                 Duration.ofMillis(lease),
                 cancellation ->
                         new CheckedTransaction(

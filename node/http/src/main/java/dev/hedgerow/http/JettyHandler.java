@@ -235,13 +235,10 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         }
         String query = request.getHttpURI().getQuery();
         String origin =
-                "%s://%s"
-                        .formatted(
-                                request.isSecure()
-                                                || "https".equals(headers.get("x-forwarded-proto"))
-                                        ? "https"
-                                        : "http",
-                                request.getHttpURI().getAuthority());
+                (request.isSecure() || "https".equals(headers.get("x-forwarded-proto"))
+                                ? "https://"
+                                : "http://")
+                        + request.getHttpURI().getAuthority();
         var head =
                 new HttpCall.Head(
                         request.getMethod(),

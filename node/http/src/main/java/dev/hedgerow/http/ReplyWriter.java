@@ -6,7 +6,6 @@ import dev.hedgerow.core.Problems;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.HedgerowException;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -176,7 +175,10 @@ final class ReplyWriter {
     private void begin(Reply reply, String type, Stage next) {
         head(reply, type);
         stage = next;
-        out = new BufferedOutputStream(new ResponseStream(request, response, connections), BUFFER);
+        out = new ResponseStream(request, response, connections).buffered(BUFFER);
+        if (isHead()) { // The length of the empty content is not that of a GET.
+            flush();
+        }
     }
 
     private void head(Reply reply, String type) {

@@ -92,13 +92,17 @@ final class RequestContent implements HttpCall.Content {
                 new Body.MinimumRate(Long.MAX_VALUE, settings.limits().timeouts().transfer());
         var body = new ByteArrayOutputStream();
         try (InputStream in = limited(bytesMax, minimumRate)) {
+            int size =
+                    request.getLength() < 0 ? PART : (int) Math.min(PART, request.getLength() + 1);
             byte[] part;
             do {
-                part = in.readNBytes(PART);
+                // A part of the known length and one more byte finds the end without a large
+                // buffer.
+                part = in.readNBytes(size);
                 // the buffer grows by copying
                 reservation.take(2L * part.length);
                 body.write(part);
-            } while (part.length == PART);
+            } while (part.length == size);
             return body.toByteArray();
         } catch (IOException e) {
             throw HedgerowException.causedBy(

@@ -3,6 +3,7 @@ package dev.hedgerow.http;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
@@ -18,6 +19,7 @@ final class ResponseStream extends OutputStream {
     private final EndPoint connection;
     private final Response response;
     private final ConnectionTracker connections;
+    private boolean hasSent;
     private boolean closed;
 
     ResponseStream(Request request, Response response, ConnectionTracker connections) {
@@ -63,12 +65,65 @@ final class ResponseStream extends OutputStream {
     @SuppressWarnings("ThreadPriorityCheck") // a virtual thread yields only when it waits
     private void send(boolean last, ByteBuffer part) throws IOException {
         // a stream that never waits would otherwise block other calls
-        Thread.yield();
+        if (hasSent) {
+            Thread.yield();
+        }
+        hasSent = true;
         connections.writeBegan(connection);
         try {
             Content.Sink.write(response, last, part);
         } finally {
             connections.writeEnded(connection);
         }
+    }
+
+    /**
+     * Collects small writes. A response that never fills the buffer is one packet, with its length.
+     */
+    OutputStream buffered(int bytesMax) {
+        return new OutputStream() {
+            private byte[] buffer = new byte[512];
+            private int length;
+
+            @Override
+            public void write(int single) throws IOException {
+                write(new byte[] {(byte) single}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int count) throws IOException {
+                if (length > 0 && length + count > bytesMax) {
+                    flush();
+                }
+                if (count >= bytesMax) {
+                    ResponseStream.this.write(bytes, offset, count);
+                    return;
+                }
+                if (length + count > buffer.length) {
+                    buffer = Arrays.copyOf(buffer, Math.min(bytesMax, 2 * (length + count)));
+                }
+                System.arraycopy(bytes, offset, buffer, length, count);
+                length += count;
+            }
+
+            @Override
+            public void flush() throws IOException {
+                send(false, taken());
+            }
+
+            @Override
+            public void close() throws IOException {
+                if (!closed) {
+                    closed = true;
+                    send(true, taken());
+                }
+            }
+
+            private ByteBuffer taken() {
+                var all = ByteBuffer.wrap(buffer, 0, length);
+                length = 0;
+                return all;
+            }
+        };
     }
 }

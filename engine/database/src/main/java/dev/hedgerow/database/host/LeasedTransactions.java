@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeasedTransactions {
     private static final int OPEN_MAX = 2_048;
+    private static final int OF_TENANT_MAX = 1_024;
     private static final int OF_ACCOUNT_MAX = 256;
 
     /** So many outcomes are remembered for late requests. */
@@ -41,11 +42,15 @@ public final class LeasedTransactions {
     private final Map<String, Lease> open = new HashMap<>();
     private final SequencedMap<String, Outcome> ended = new LinkedHashMap<>();
     private final Map<String, Integer> ofAccount = new HashMap<>();
+    private final Map<String, Integer> ofTenant = new HashMap<>();
     private boolean isExpiring;
 
     public LeasedTransactions(Environment environment) {
         this.environment = environment;
     }
+
+    /** Whose limits a transaction counts against. */
+    public record Owner(String tenant, String account) {}
 
     /** How a transaction has ended. */
     public sealed interface Outcome {
@@ -64,23 +69,24 @@ public final class LeasedTransactions {
      * Begins a lease.
      *
      * @param key names the transaction and its owner
-     * @throws HedgerowException OVERLOADED if the account or the node has too many
+     * @throws HedgerowException OVERLOADED if the account, its tenant or the node has too many
      */
     public void begin(
             String key,
-            String account,
+            Owner owner,
             Duration length,
             Function<Cancellation, CheckedTransaction> begin) {
         var cancellation = new Cancellation();
-        var lease = new Lease(key, account, length, cancellation, begin.apply(cancellation));
+        var lease = new Lease(key, owner, length, cancellation, begin.apply(cancellation));
         boolean isAdmitted =
                 locked(() -> {
                     if (open.size() >= OPEN_MAX
-                            || ofAccount.getOrDefault(account, 0) >= OF_ACCOUNT_MAX) {
+                            || ofTenant.getOrDefault(owner.tenant(), 0) >= OF_TENANT_MAX
+                            || ofAccount.getOrDefault(owner.account(), 0) >= OF_ACCOUNT_MAX) {
                         return false;
                     }
                     open.put(key, lease);
-                    ofAccount.merge(account, 1, Integer::sum);
+                    count(owner, 1);
                     if (!isExpiring) {
                         var _ = environment.threads().start("transaction-leases", this::expire);
                         isExpiring = true;
@@ -91,8 +97,8 @@ public final class LeasedTransactions {
             lease.transaction.close();
             throw HedgerowException.of(
                     Failure.OVERLOADED,
-                    "A token has at most %,d open transactions, and a node %,d. End some, or try again."
-                            .formatted(OF_ACCOUNT_MAX, OPEN_MAX));
+                    "A token has at most %,d open transactions, a tenant %,d and a node %,d. End some, or try again."
+                            .formatted(OF_ACCOUNT_MAX, OF_TENANT_MAX, OPEN_MAX));
         }
     }
 
@@ -152,6 +158,13 @@ public final class LeasedTransactions {
                         .formatted(reason));
     }
 
+    private void count(Owner owner, int change) {
+        ofTenant.merge(owner.tenant(), change, Integer::sum);
+        ofTenant.remove(owner.tenant(), 0);
+        ofAccount.merge(owner.account(), change, Integer::sum);
+        ofAccount.remove(owner.account(), 0);
+    }
+
     private Optional<Lease> find(String key) {
         return locked(() -> Optional.ofNullable(open.get(key)));
     }
@@ -200,7 +213,7 @@ public final class LeasedTransactions {
 
     private final class Lease {
         private final String key;
-        private final String account;
+        private final Owner owner;
         private final Duration length;
         private final Cancellation cancellation;
         private final CheckedTransaction transaction;
@@ -217,12 +230,12 @@ public final class LeasedTransactions {
 
         Lease(
                 String key,
-                String account,
+                Owner owner,
                 Duration length,
                 Cancellation cancellation,
                 CheckedTransaction transaction) {
             this.key = key;
-            this.account = account;
+            this.owner = owner;
             this.length = length;
             this.cancellation = cancellation;
             this.transaction = transaction;
@@ -364,8 +377,7 @@ public final class LeasedTransactions {
                         if (ended.size() > ENDED_MAX) {
                             var _ = ended.pollFirstEntry();
                         }
-                        ofAccount.computeIfPresent(
-                                account, (_, count) -> count == 1 ? null : count - 1);
+                        count(owner, -1);
                         return open.remove(key, this);
                     });
             transaction.close();
