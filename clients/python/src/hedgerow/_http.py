@@ -80,7 +80,7 @@ class Response:
         return line.decode("latin-1").strip()
 
     def _fields(self) -> Headers:
-        fields = {}
+        fields: Headers = {}
         for _ in range(_FIELDS_MAX):
             name, colon, value = self._line().partition(":")
             if not colon:
