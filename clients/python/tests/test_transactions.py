@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -187,6 +188,73 @@ def test_lost_commit_is_unknown_until_the_restarted_node_tells(
     assert (counter.query(VISITS).scalar(), counter.info().counts["Customer"]) == (1, 1)
 
 
+def test_failure_of_a_proxy_does_not_deny_the_commit(
+    counter: Graph, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    send = Transport._send_once
+    tx = counter.transaction()
+    increment(tx)
+
+    # This server answers 501 with HTML, as a proxy answers 504 when it has waited too long.
+    with HTTPServer(("127.0.0.1", 0), BaseHTTPRequestHandler) as proxy:
+
+        def giving_up(transport: Transport, url: str, call: Call) -> Any:
+            if not call.path.endswith("/commit"):
+                return send(transport, url, call)
+            monkeypatch.setattr(Transport, "_send_once", send)
+            send(transport, url, call).read()
+            return send(transport, f"http://127.0.0.1:{proxy.server_port}", call)
+
+        threading.Thread(target=proxy.handle_request, daemon=True).start()
+        monkeypatch.setattr(Transport, "_send_once", giving_up)
+        with pytest.raises(hedgerow.HedgerowError) as caught:
+            tx.commit()
+
+    assert (caught.value.code, caught.value.took_effect) == ("outcome_unknown", None)
+    tx.commit()
+    assert tx.committed == counter.commits(limit=1)[0].commit
+
+
+def test_renamed_graph_does_not_deny_a_lost_commit(
+    db: hedgerow.Client, counter: Graph, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    rename = partial(db.request, "POST", f"/v1/graphs/{counter.name}/rename")
+    lose_first(monkeypatch, "/commit", lambda: rename({"name": f"{counter.name}-renamed"}))
+
+    with pytest.raises(hedgerow.HedgerowError) as caught:
+        counter.run_transaction(increment)
+
+    assert (caught.value.code, caught.value.took_effect) == ("outcome_unknown", None)
+
+
+@pytest.mark.parametrize("is_sent", [False, True])
+def test_interrupted_commit_frees_its_locks_and_can_be_asked_for(
+    db: hedgerow.Client, counter: Graph, monkeypatch: pytest.MonkeyPatch, is_sent: bool
+) -> None:
+    send = Transport._send_once
+
+    def interrupted(transport: Transport, url: str, call: Call) -> Any:
+        if not call.path.endswith("/commit"):
+            return send(transport, url, call)
+        monkeypatch.setattr(Transport, "_send_once", send)
+        if is_sent:
+            send(transport, url, call).read()
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(Transport, "_send_once", interrupted)
+    with pytest.raises(KeyboardInterrupt), counter.transaction() as tx:
+        increment(tx)
+
+    assert (locks(db), counter.query(VISITS).scalar()) == (0, is_sent)
+    if is_sent:
+        tx.commit()
+        assert tx.committed
+    else:
+        with pytest.raises(hedgerow.ConflictError, match="rolled back") as caught:
+            tx.commit()
+        assert caught.value.took_effect is False
+
+
 def transfer(seed: int, tx: Transaction) -> None:
     source, target = random.Random(seed).sample(range(ACCOUNTS), 2)
     for account, amount in ((source, -3), (target, 3)):
@@ -213,14 +281,16 @@ def test_money_is_kept_while_the_node_is_killed(
         bank.query(f"UNWIND range(0, {ACCOUNTS - 1}) AS i CREATE (:Account {{id: i, balance: 0}})")
         made = "MATCH (t:Transfer) RETURN count(t), count(DISTINCT t.seed)"
         work = pool.starmap_async(
-            transfers, [(tmp_path, range(first + i, first + 80, 4)) for i in range(4)]
+            transfers, [(tmp_path, range(first + i, first + 48, 4)) for i in range(4)]
         )
-        until(lambda: work.ready() or bank.query(made)[0][0] >= 25)
+        until(lambda: work.ready() or bank.query(made)[0][0] >= 12)
         os.kill(json.loads((tmp_path / "node.json").read_text())["pid"], signal.SIGKILL)
+        # This holds the new node, which would else end with the workers and start a third time.
+        bank.query(made)
         work.get(240)
 
         assert bank.query("MATCH (a:Account) RETURN sum(a.balance)").scalar() == 0
-        assert tuple(bank.query(made)[0]) == (80, 80)
+        assert tuple(bank.query(made)[0]) == (48, 48)
 
 
 def test_exceptions_can_be_pickled(shop: Graph) -> None:

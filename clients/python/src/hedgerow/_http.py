@@ -197,8 +197,8 @@ class Connections:
 
     def _kept(self) -> socket.socket | None:
         if self._process != os.getpid():  # the parent of a fork goes on using its connections
-            self._process = os.getpid()
             self.close()
+            self._process = os.getpid()  # only now, or another thread could take one of them
         with suppress(IndexError):
             while _is_readable(connection := self._idle.pop()):  # the node has closed it
                 self.release(connection, False)

@@ -127,7 +127,7 @@ class Transport:
                 try:
                     return json.loads(content)
                 except ValueError as error:
-                    raise _stranger(response) from error
+                    raise _stranger(response, call) from error
 
         return self.send(call, read)
 
@@ -169,8 +169,7 @@ class Transport:
                     raise failure from error
             except HedgerowError as error:
                 if not self._is_repeatable(error.code, call, was_lost):
-                    # A refusal by a proxy, or of the token, says nothing about the lost attempt.
-                    if unknown and (isinstance(error, NodeError) or error.status in (401, 403)):
+                    if unknown and _hides_earlier_attempt(error):
                         error.took_effect, error.key = None, call.key
                     raise
                 failure = error
@@ -261,6 +260,15 @@ class Transport:
         )
 
 
+def _hides_earlier_attempt(error: HedgerowError) -> bool:
+    """Whether the call failed before its key was looked up: here, at a proxy, or in the node."""
+    return (
+        isinstance(error, NodeError)
+        or error.status in (0, 401, 403)
+        or error.code == "graph_not_found"
+    )
+
+
 def _close(nodes: Mapping[str, Connections]) -> None:
     for node in list(nodes.values()):
         node.close()
@@ -276,14 +284,18 @@ def _problem(response: Response, call: Call) -> HedgerowError:
         problem = json.loads(content)
         return error_of({"status": response.status, **problem}, write=call.is_write, key=call.key)
     except (ValueError, TypeError):
-        return _stranger(response)
+        return _stranger(response, call)
 
 
-def _stranger(response: Response) -> HedgerowError:
+def _stranger(response: Response, call: Call) -> HedgerowError:
+    """A proxy also fails a request that it has passed on, for example after its timeout."""
+    is_refusal = 300 <= response.status < 500
     return NodeError(
         f"{response.url} answered with status {response.status}, but not like a Hedgerow node",
         code="unavailable",
         fix="check the address, and proxies between",
+        took_effect=None if call.is_write and not is_refusal else False,
+        key=call.key,
         status=response.status,
     )
 

@@ -113,7 +113,8 @@ class Transaction:
             call = Call("POST", f"{self._path}/commit", is_idempotent=True)
             self.committed = self._transport.json(call).get("commit")
         except HedgerowError as error:
-            if error.code == _CONFLICT or (error.took_effect is False and not was_unknown):
+            is_rolled_back = error.code == _CONFLICT or error.context.get("rolledBack")
+            if is_rolled_back or (error.took_effect is False and not was_unknown):
                 self._may_have_committed, self._failure = False, error
                 self._roll_back()
                 raise
@@ -124,6 +125,9 @@ class Transaction:
                 took_effect=None,
                 status=error.status,
             ) from error
+        except BaseException:
+            self._roll_back()  # after Ctrl-C the commit may not have arrived
+            raise
         finally:
             self._stop_renewing()
 

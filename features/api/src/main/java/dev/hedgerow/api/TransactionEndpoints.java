@@ -13,7 +13,7 @@ public interface TransactionEndpoints {
      * first of them, and their own changes, which become one commit.
      *
      * <p>It is rolled back by a statement that fails, and when its lease ends. After {@code
-     * transaction_conflict} from any of its requests, nothing was written: run it again.
+     * transaction_conflict} from a statement or the commit, nothing was written: run it again.
      */
     Endpoint<BeginRequest, Transaction> BEGIN_TRANSACTION =
             Endpoint.post("/v1/graphs/{graph}/transactions", BeginRequest.class, Transaction.class)

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -147,29 +148,56 @@ final class TransactionResource {
         Graph graph = open(call, request.graph());
         TransactionHandle id = TransactionHandle.parse(request.transaction());
         String key = key(call, graph, request.transaction());
+        Optional<LeasedTransactions.Outcome.Committed> known;
+        try {
+            known = leased.commit(key);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.OUTCOME_UNKNOWN) {
+                throw e;
+            }
+            // The lease remembers the doubt, which the store can have settled since.
+            return view(request, Optional.of(earlier(graph, id, key, () -> e)));
+        }
         return view(
                 request,
-                leased.commit(key)
-                        .map(LeasedTransactions.Outcome.Committed::commit)
-                        .orElseGet(() -> Optional.of(earlier(graph, id, key))));
+                known.map(LeasedTransactions.Outcome.Committed::commit)
+                        .orElseGet(
+                                () -> Optional.of(earlier(graph, id, key, () -> forgotten(id)))));
+    }
+
+    private CommitTimestamp earlier(
+            Graph graph, TransactionHandle id, String key, Supplier<HedgerowException> ifAbsent) {
+        Optional<WriteOutcome.Committed> first;
+        try {
+            first =
+                    graph.replay(
+                            new IdempotencyKey(key, core.environment().clock().instant()),
+                            id.branch(),
+                            "");
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.MOVED) {
+                throw e;
+            }
+            // Other codes would say that nothing was written.
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.OUTCOME_UNKNOWN,
+                    "The commit of the transaction cannot be looked up: %s. Repeat the commit to look again."
+                            .formatted(e.failure().sentence()));
+        }
+        return first.orElseThrow(ifAbsent).commit();
     }
 
     /**
      * In a cluster, the commit of a process that has ended can still be on its way through the log.
      */
-    private CommitTimestamp earlier(Graph graph, TransactionHandle id, String key) {
-        return graph.replay(
-                        new IdempotencyKey(key, core.environment().clock().instant()),
-                        id.branch(),
-                        "")
-                .map(WriteOutcome.Committed::commit)
-                .orElseThrow(() ->
-                        id.member().isEmpty()
-                                ? LeasedTransactions.lost()
-                                : HedgerowException.of(
-                                        Failure.OUTCOME_UNKNOWN,
-                                        "The node %s has lost the transaction or cannot be reached, and no commit of it is visible so far. Repeat the commit to look again."
-                                                .formatted(id.member())));
+    private static HedgerowException forgotten(TransactionHandle id) {
+        return id.member().isEmpty()
+                ? LeasedTransactions.lost()
+                : HedgerowException.of(
+                        Failure.OUTCOME_UNKNOWN,
+                        "The node %s has lost the transaction or cannot be reached, and no commit of it is visible so far. Repeat the commit to look again."
+                                .formatted(id.member()));
     }
 
     private Transaction renew(Call call, OfTransaction request) {

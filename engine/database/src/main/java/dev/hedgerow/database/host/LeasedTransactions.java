@@ -34,6 +34,9 @@ public final class LeasedTransactions {
     /** So many outcomes are remembered for late requests. */
     private static final int ENDED_MAX = 4_096;
 
+    /** A message can quote a whole statement, and outcomes count against nobody's memory. */
+    private static final int SENTENCE_MAX = 1_000;
+
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final Duration COMMIT_MAX = Duration.ofMinutes(5);
 
@@ -59,8 +62,22 @@ public final class LeasedTransactions {
 
         /** Later requests get this failure. */
         record Failed(Failure failure, String sentence) implements Outcome {
+            public Failed {
+                sentence =
+                        sentence.length() <= SENTENCE_MAX
+                                ? sentence
+                                : sentence.substring(0, SENTENCE_MAX) + "…";
+            }
+
+            /**
+             * The context tells it from a failure of the request, which says nothing about an
+             * earlier commit.
+             */
             HedgerowException exception() {
-                return HedgerowException.of(failure, sentence);
+                return HedgerowException.of(
+                        failure,
+                        sentence,
+                        failure == Failure.OUTCOME_UNKNOWN ? Map.of() : Map.of("rolledBack", true));
             }
         }
     }
@@ -261,6 +278,8 @@ public final class LeasedTransactions {
                                     var _ = last.stream().run(_ -> {});
                                 }
                                 last = transaction.run(request);
+                                // An erasure can have overtaken the statement.
+                                transaction.checkResult();
                                 return last.stream().answer().orElseThrow();
                             })
                     .orElseThrow(() -> refusal(key));

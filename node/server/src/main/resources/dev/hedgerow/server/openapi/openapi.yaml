@@ -520,7 +520,7 @@ paths:
     post:
       tags: [Transaction]
       operationId: beginTransaction
-      description: "Begins a serializable transaction on a branch. Its statements read the head as it was at the first of them, and their own changes, which become one commit.\n\nIt is rolled back by a statement that fails, and when its lease ends. After `transaction_conflict` from any of its requests, nothing was written: run it again."
+      description: "Begins a serializable transaction on a branch. Its statements read the head as it was at the first of them, and their own changes, which become one commit.\n\nIt is rolled back by a statement that fails, and when its lease ends. After `transaction_conflict` from a statement or the commit, nothing was written: run it again."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/BeginTransaction"}}}}

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.neo4j.driver.AccessMode;
 import org.neo4j.driver.SessionConfig;
 import org.neo4j.driver.exceptions.Neo4jException;
@@ -192,9 +192,10 @@ final class CypherPortsTest {
         assertThat(ann.run(endless, true).orElseThrow()).contains(ann.revoked());
     }
 
-    @Test
-    void longReadThatAnErasureOvertakesHasNoResult() {
-        var ann = Writer.of(Port.REST, "erased");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void longReadThatAnErasureOvertakesHasNoResult(boolean isInTransaction) {
+        var ann = Writer.of(Port.REST, "erased-" + isInTransaction);
         assertThat(ann.run("CREATE (:Person {name: 'secret'})", false)).isEmpty();
         String graph = "/v1/graphs/" + ann.graph();
         String id =
@@ -202,8 +203,9 @@ final class CypherPortsTest {
                         .json()
                         .at("/rows/0/0")
                         .asString();
+        String file = "/erase-" + isInTransaction;
         files.serve(
-                "/erase",
+                file,
                 () -> {
                     String erasure =
                             server.post(
@@ -216,12 +218,28 @@ final class CypherPortsTest {
                     return 1;
                 });
 
+        String read =
+                "MATCH (p) LOAD CSV FROM '%s' AS row RETURN p.name"
+                        .formatted(files.issuer() + file);
+        String all = graph + "/transactions";
+
         assertThat(
-                        ann.run(
-                                        "MATCH (p) LOAD CSV FROM '%s/erase' AS row RETURN p.name"
-                                                .formatted(files.issuer()),
-                                        true)
-                                .orElseThrow())
+                        isInTransaction
+                                ? server.ask(
+                                                server.token(),
+                                                "POST",
+                                                "%s/%s/statements"
+                                                        .formatted(
+                                                                all,
+                                                                server.ask(
+                                                                                server.token(),
+                                                                                "POST",
+                                                                                all,
+                                                                                Map.of())
+                                                                        .text("id")),
+                                                Map.of("number", 1, "cypher", read))
+                                        .body()
+                                : ann.run(read, true).orElseThrow())
                 .contains("An erasure has changed")
                 .doesNotContain("secret");
     }

@@ -140,4 +140,12 @@ final class TransactionsTest {
         all.forEach(each -> server.ask(token, "DELETE", each, null));
         assertThat(commit(token, begin(token, graph)).status()).isEqualTo(200);
     }
+
+    @Test
+    void rememberedFailureIsShort() {
+        String transaction = begin(server.token(), graph("verbose"));
+        run(server.token(), transaction, 1, "RETURN " + "v".repeat(60_000));
+
+        assertThat(commit(server.token(), transaction).text("detail").length()).isLessThan(2_000);
+    }
 }

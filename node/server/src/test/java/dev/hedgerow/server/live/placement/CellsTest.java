@@ -142,6 +142,7 @@ class CellsTest {
         assertThat(fleet.cellOf("second")).isNotEqualTo("east");
         assertThat(overMcp("MATCH (t:Town) RETURN count(t)")).contains("[[20002]]");
         assertThat(overMcp("MATCH (t:Twon) RETURN t")).contains("cypher_invalid");
+        transactionGoesThroughOtherCells();
 
         try (var reader = BoltSocket.loggedOn(port, west.token())) {
             reader.send(BoltSocket.RUN, "RETURN 1", Map.of(), Map.of("db", "shop", "mode", "r"));
@@ -152,6 +153,17 @@ class CellsTest {
                     .as("a read has no unknown outcome")
                     .isEqualTo("DatabaseUnavailable");
         }
+    }
+
+    private void transactionGoesThroughOtherCells() {
+        String all = "/v1/graphs/shop/transactions";
+        String transaction = all + "/" + west.post(all, Map.of()).text("id");
+        var statement = Map.of("number", 1, "cypher", "CREATE (:Town {code: 'leased'})");
+        assertThat(control.post(transaction + "/statements", statement).status()).isEqualTo(200);
+        String commit = west.post(transaction + "/commit", null).text("commit");
+        assertThat(control.post(transaction + "/commit", null).text("commit"))
+                .startsWith("co_")
+                .isEqualTo(commit);
     }
 
     private String overMcp(String cypher) {
