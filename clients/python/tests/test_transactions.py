@@ -221,10 +221,9 @@ def test_renamed_graph_does_not_deny_a_lost_commit(
     rename = partial(db.request, "POST", f"/v1/graphs/{counter.name}/rename")
     lose_first(monkeypatch, "/commit", lambda: rename({"name": f"{counter.name}-renamed"}))
 
-    with pytest.raises(hedgerow.HedgerowError) as caught:
-        counter.run_transaction(increment)
+    counter.run_transaction(increment)
 
-    assert (caught.value.code, caught.value.took_effect) == ("outcome_unknown", None)
+    assert db.graph(f"{counter.name}-renamed").query(VISITS).scalar() == 1
 
 
 @pytest.mark.parametrize("is_sent", [False, True])

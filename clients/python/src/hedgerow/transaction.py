@@ -45,7 +45,7 @@ class Transaction:
         self.committed: str | None = None
         self._transport = transport
         self._id: str = begun["id"]
-        self._path = path("graphs", graph, "transactions", self._id)
+        self._path = path("graphs", begun["graphId"], "transactions", self._id)
         self._statements = 0
         self._failure: BaseException | None = None
         self._is_open = True

@@ -38,9 +38,11 @@ public interface TransactionEndpoints {
     /**
      * A transaction.
      *
+     * @param graphId for the paths of its further requests, because the name can pass to another
+     *     graph
      * @param commit its commit; absent before that, and if it has changed nothing
      */
-    record Transaction(String id, Optional<String> commit) {}
+    record Transaction(String id, String graphId, Optional<String> commit) {}
 
     /**
      * Runs a statement, and answers like a query. It cannot change indexes, constraints or

@@ -111,7 +111,7 @@ final class TransactionResource {
                                         Optional.empty(),
                                         cancellation,
                                         Optional.of(ofRequest))));
-        return new Transaction(id, Optional.empty());
+        return new Transaction(id, graph.id().value(), Optional.empty());
     }
 
     private Reply run(Call call, StatementRequest request) {
@@ -156,9 +156,10 @@ final class TransactionResource {
                 throw e;
             }
             // The lease remembers the doubt, which the store can have settled since.
-            return view(request, Optional.of(earlier(graph, id, key, () -> e)));
+            return view(graph, request, Optional.of(earlier(graph, id, key, () -> e)));
         }
         return view(
+                graph,
                 request,
                 known.map(LeasedTransactions.Outcome.Committed::commit)
                         .orElseGet(
@@ -201,17 +202,19 @@ final class TransactionResource {
     }
 
     private Transaction renew(Call call, OfTransaction request) {
-        leased.renew(key(call, open(call, request.graph()), request.transaction()));
-        return view(request, Optional.empty());
+        Graph graph = open(call, request.graph());
+        leased.renew(key(call, graph, request.transaction()));
+        return view(graph, request, Optional.empty());
     }
 
     private Transaction rollBack(Call call, OfTransaction request) {
-        return view(
-                request,
-                leased.rollBack(key(call, open(call, request.graph()), request.transaction())));
+        Graph graph = open(call, request.graph());
+        return view(graph, request, leased.rollBack(key(call, graph, request.transaction())));
     }
 
-    private static Transaction view(OfTransaction request, Optional<CommitTimestamp> commit) {
-        return new Transaction(request.transaction(), commit.map(CommitTimestamp::toString));
+    private static Transaction view(
+            Graph graph, OfTransaction request, Optional<CommitTimestamp> commit) {
+        return new Transaction(
+                request.transaction(), graph.id().value(), commit.map(CommitTimestamp::toString));
     }
 }

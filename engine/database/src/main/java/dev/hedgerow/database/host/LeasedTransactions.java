@@ -27,9 +27,14 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class LeasedTransactions {
-    private static final int OPEN_MAX = 2_048;
-    private static final int OF_TENANT_MAX = 1_024;
-    private static final int OF_ACCOUNT_MAX = 256;
+    private static final int OPEN_MAX = 512;
+    private static final int OF_TENANT_MAX = 448;
+
+    /**
+     * Half of a token's default requests, so that those which wait for a lock leave room for the
+     * commit of its holder.
+     */
+    private static final int OF_ACCOUNT_MAX = 128;
 
     /** So many outcomes are remembered for late requests. */
     private static final int ENDED_MAX = 4_096;

@@ -132,7 +132,7 @@ final class TransactionsTest {
         String graph = graph("many");
         String token =
                 server.post("/v1/tokens", Map.of("name", "greedy", "right", "read")).text("token");
-        List<String> all = IntStream.range(0, 256).mapToObj(_ -> begin(token, graph)).toList();
+        List<String> all = IntStream.range(0, 128).mapToObj(_ -> begin(token, graph)).toList();
 
         assertThat(server.ask(token, "POST", graph + "/transactions", Map.of()).code())
                 .isEqualTo("overloaded");
