@@ -96,8 +96,7 @@ def test_graph_survives_a_trip_through_networkx(db: hedgerow.Client, schema: str
 
     assert (len(graph), graph.size(), networkx.number_of_selfloops(graph)) == (3, 3, 1)
     assert second.query(CONTENT).rows == first.query(CONTENT).rows
-    with pytest.raises(hedgerow.HedgerowError, match="exist"):
-        first.load_networkx(graph)
+    assert not first.load_networkx(graph).counts
     twice = first.query("MATCH p = ()-[r]->() RETURN p, [r], {r: r}").to_networkx()
     assert (len(twice), twice.size()) == (2, 3)
     with pytest.raises(hedgerow.InvalidRequestError, match="does not identify"):

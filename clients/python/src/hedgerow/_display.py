@@ -72,8 +72,8 @@ def count_text(number: int, noun: str) -> str:
     return f"{number:,} {noun}" + ("" if number == 1 else "s")
 
 
-def html_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], foot: str) -> str:
-    """An HTML table with a line below it."""
+def html_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *feet: str) -> str:
+    """An HTML table with lines below it."""
 
     def cells(tag: str, values: Sequence[Any]) -> str:
         return "".join(
@@ -85,12 +85,13 @@ def html_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], foot: str)
 
     body = "".join(f"<tr>{cells('td', row)}</tr>" for row in rows)
     table = f"<table><thead><tr>{cells('th', columns)}</tr></thead><tbody>{body}</tbody></table>"
-    return f"<div>{table if columns else ''}<small>{escape(plain(foot))}</small></div>"
+    foot = "<br>".join(escape(plain(each)) for each in feet)
+    return f"<div>{table if columns else ''}<small>{foot}</small></div>"
 
 
-def text_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], foot: str) -> str:
-    """A table for a terminal, with a line below it."""
-    foot = plain(foot)
+def text_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *feet: str) -> str:
+    """A table for a terminal, with lines below it."""
+    foot = "\n".join(map(plain, feet))
     if not columns:
         return foot
     columns = [plain(each) for each in columns]

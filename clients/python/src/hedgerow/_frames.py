@@ -1,18 +1,17 @@
-"""Converts rows to frames of pandas, Polars and Arrow, and frames to rows."""
+"""Converts the columns of results to frames of pandas, Polars and Arrow."""
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, time
 from decimal import Decimal
 from importlib import import_module
-from typing import IO, TYPE_CHECKING, Any, Protocol, TypeAlias, cast
-from uuid import UUID
+from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
-from .errors import HedgerowError, InvalidRequestError
-from .values import UTC, Duration, Edge, Node, Path, encode_bytes, plain
+from ._columns import Column, Packed
+from .errors import HedgerowError
+from .values import UTC, Duration, Edge, Node, Path
 
 if TYPE_CHECKING:
     import pandas
@@ -28,6 +27,8 @@ class ArrowStream(Protocol):
 
 Frame: TypeAlias = ArrowStream | Iterable[Mapping[str, Any]]
 
+_UNITS = {"micros": "us", "nanos": "ns"}
+
 
 def library(name: str) -> Any:
     """A module that the client does not depend on."""
@@ -39,13 +40,6 @@ def library(name: str) -> Any:
         raise HedgerowError(
             f"This needs {name}", code="not_installed", fix=f"pip install {name}"
         ) from error
-
-
-def _columns(
-    names: Sequence[str], rows: Sequence[tuple[Any, ...]]
-) -> Iterator[tuple[str, list[Any]]]:
-    for position, name in enumerate(names):
-        yield name, [tuple.__getitem__(row, position) for row in rows]
 
 
 def _kinds(values: Iterable[Any]) -> set[type]:
@@ -63,16 +57,35 @@ def _have_zone(values: Iterable[Any]) -> set[bool]:
     return {value.tzinfo is not None for value in values if value is not None}
 
 
-def to_pandas(names: Sequence[str], rows: Sequence[tuple[Any, ...]]) -> pandas.DataFrame:
+def _have_no_months(kinds: set[type], values: list[Any]) -> bool:
+    return kinds == {Duration} and not any(value and value.months for value in values)
+
+
+def to_pandas(names: Sequence[str], columns: Sequence[Column]) -> pandas.DataFrame:
     """A pandas frame. Whole numbers and truth values stay so if some are missing."""
     pd = library("pandas")
-    return cast(
-        "pandas.DataFrame",
-        pd.DataFrame(
-            {name: _pandas(pd, values) for name, values in _columns(names, rows)},
-            columns=list(names),
-        ),
-    )
+    series = {
+        name: _packed_pandas(pd, each) if isinstance(each, Packed) else _pandas(pd, each)
+        for name, each in zip(names, columns, strict=True)
+    }
+    return cast("pandas.DataFrame", pd.DataFrame(series, copy=False))
+
+
+def _packed_pandas(pd: Any, column: Packed) -> Any:
+    np = library("numpy")
+    form = {"integer": "i8", "float": "f8", "date": "M8[D]"}.get(column.type)
+    form = form or f"M8[{_UNITS[column.type]}]"
+    data = np.frombuffer(column.data, f"<{form}").astype("M8[s]" if column.type == "date" else form)
+    if column.nulls:
+        missing = np.frombuffer(column.nulls, bool).copy()
+        if column.type == "integer":
+            return pd.Series(pd.arrays.IntegerArray(data, missing))
+        data[missing] = np.nan if column.type == "float" else "NaT"
+    series = pd.Series(data, copy=False)
+    if column.zone:
+        zone = column.tzinfo() if column.zone == "Z" or column.offset() else column.zone
+        return series.dt.tz_localize("UTC").dt.tz_convert(zone)
+    return series
 
 
 def _pandas(pd: Any, values: list[Any]) -> Any:
@@ -90,17 +103,31 @@ def _pandas(pd: Any, values: list[Any]) -> Any:
     elif kinds == {datetime} and len(zones := _have_zone(values)) == 1:
         dtype = "datetime64[us, UTC]" if zones == {True} else "datetime64[us]"
         values = _moments(values)
+    elif _have_no_months(kinds, values):
+        dtype, values = "timedelta64[us]", [value and value.timedelta() for value in values]
     elif kinds != {str}:
         dtype = "object"
     return pd.Series(values, dtype=dtype)
 
 
-def to_polars(names: Sequence[str], rows: Sequence[tuple[Any, ...]]) -> polars.DataFrame:
+def to_polars(names: Sequence[str], columns: Sequence[Column]) -> polars.DataFrame:
     """A Polars frame."""
     pl = library("polars")
-    return cast(
-        "polars.DataFrame", pl.DataFrame([_polars(pl, *each) for each in _columns(names, rows)])
-    )
+    series = [
+        _packed_polars(pl, name, each) if isinstance(each, Packed) else _polars(pl, name, each)
+        for name, each in zip(names, columns, strict=True)
+    ]
+    return cast("polars.DataFrame", pl.DataFrame(series))
+
+
+def _packed_polars(pl: Any, name: str, column: Packed) -> Any:
+    series = pl.Series(name, column.numbers(), pl.Float64 if column.type == "float" else pl.Int64)
+    if column.type not in _UNITS:
+        return series.cast(pl.Date) if column.type == "date" else series
+    series = series.cast(pl.Datetime(_UNITS[column.type], column.zone and "UTC"))
+    # Polars has no fixed offsets.
+    is_named = column.zone not in (None, "Z") and not column.offset()
+    return series.dt.convert_time_zone(column.zone) if is_named else series
 
 
 def _polars(pl: Any, name: str, values: list[Any]) -> Any:
@@ -116,22 +143,40 @@ def _polars(pl: Any, name: str, values: list[Any]) -> Any:
             frozenset(kinds)
         )
         return pl.Series(name, values, dtype)
-    if kinds == {Duration} and not any(value and value.months for value in values):
+    if kinds == {time} and _have_zone(values) == {False}:
+        return pl.Series(name, values, pl.Time)
+    if _have_no_months(kinds, values):
         return pl.Series(name, [value and value.timedelta() for value in values], pl.Duration("us"))
     if len(kinds) == 1 and kinds <= {list, dict, Node, Edge}:
         return pl.Series(name, [_nested(value) for value in values], strict=False)
     return pl.Series(name, [None if value is None else str(value) for value in values], pl.String)
 
 
-def to_arrow(names: Sequence[str], rows: Sequence[tuple[Any, ...]]) -> pyarrow.Table:
+def to_arrow(names: Sequence[str], columns: Sequence[Column]) -> pyarrow.Table:
     """A table of Arrow."""
     pa = library("pyarrow")
-    return pa.table([_arrow(pa, values) for _, values in _columns(names, rows)], list(names))
+    arrays = [
+        _packed_arrow(pa, each) if isinstance(each, Packed) else _arrow(pa, each)
+        for each in columns
+    ]
+    return pa.table(arrays, list(names))
+
+
+def _packed_arrow(pa: Any, column: Packed) -> Any:
+    kind = pa.float64() if column.type == "float" else pa.int64()
+    if column.nulls:
+        array = pa.array(column.numbers(), kind)
+    else:
+        array = pa.Array.from_buffers(kind, len(column), [None, pa.py_buffer(column.data)])
+    if column.type not in _UNITS:
+        return array.cast(pa.int32()).cast(pa.date32()) if column.type == "date" else array
+    zone = "UTC" if column.zone == "Z" else column.offset() or column.zone
+    return array.cast(pa.timestamp(_UNITS[column.type], zone))
 
 
 def _arrow(pa: Any, values: list[Any]) -> Any:
     kinds = _kinds(values)
-    if kinds == {Duration} and not any(value and value.months for value in values):
+    if _have_no_months(kinds, values):
         return pa.array([value and value.timedelta() for value in values], pa.duration("us"))
     nested = values if kinds <= {bool, int, float, str} else [_nested(value) for value in values]
     if _is_uniform(nested):
@@ -170,132 +215,3 @@ def _nested(value: Any) -> Any:
         case datetime() if value.tzinfo:
             return value.astimezone(UTC)
     return value
-
-
-def write_rows(kind: str, name: str, data: Frame, target: IO[bytes]) -> int:
-    """Writes data as rows of a load, one JSON object a line. Returns the number of rows.
-
-    Args:
-        kind: ``type`` for nodes, ``edge`` for edges.
-        name: The name of the node type or edge type.
-        data: A frame, or dictionaries.
-        target: Receives the lines.
-    """
-    head = json.dumps({kind: name})[:-1]
-    count = 0
-    for values in _records(data):
-        try:
-            target.write(f"{head}, {_row(kind, name, values)}}}\n".encode())
-        except (TypeError, ValueError) as error:
-            raise InvalidRequestError(
-                f"Row {count + 1} of {name} cannot be sent: {error}", code="invalid_request"
-            ) from error
-        count += 1
-    return count
-
-
-def write_records(name: str, data: Frame, target: IO[bytes]) -> None:
-    """Writes data as a JSONL file for an import, one flat object a line."""
-    for number, values in enumerate(_records(data), 1):
-        try:
-            target.write(f"{_dump(values)}\n".encode())
-        except (TypeError, ValueError) as error:
-            raise InvalidRequestError(
-                f"Row {number} of {name} cannot be sent: {error}", code="invalid_request"
-            ) from error
-
-
-def _row(kind: str, name: str, values: dict[str, Any]) -> str:
-    if kind == "type":
-        return f'"data": {_dump(values)}'
-    if "from" not in values or "to" not in values:
-        raise InvalidRequestError(
-            f"The edges {name} need the columns 'from' and 'to', with the keys of their nodes;"
-            f" there are {', '.join(map(str, values))}",
-            code="invalid_request",
-            fix="rename the columns",
-        )
-    begin, end = _dump(values.pop("from")), _dump(values.pop("to"))
-    for word in ("from", "to"):
-        if f"`{word}`" in values:
-            values[word] = values.pop(f"`{word}`")
-    return f'"from": {begin}, "to": {end}, "data": {_dump(values)}'
-
-
-def parameter(value: Any) -> Any:
-    """The value of a parameter, in which a frame is a list of maps."""
-    return list(_records(value, finds_dates=False)) if hasattr(value, "columns") else value
-
-
-def _records(data: Any, finds_dates: bool = True) -> Iterator[dict[str, Any]]:
-    """The rows as new dictionaries."""
-    module = type(data).__module__.partition(".")[0]
-    if module == "pandas" and hasattr(data, "itertuples"):
-        yield from _pandas_records(data, finds_dates)
-    elif module == "polars" and hasattr(data, "collect"):
-        yield from data.collect().iter_rows(named=True)
-    elif module == "polars" and hasattr(data, "iter_rows"):
-        yield from data.iter_rows(named=True)
-    elif hasattr(data, "to_dicts"):
-        yield from data.to_dicts()
-    elif hasattr(data, "__arrow_c_stream__"):
-        for batch in library("pyarrow").RecordBatchReader.from_stream(data):
-            yield from batch.to_pylist()
-    elif isinstance(data, (str, bytes, Mapping)) or not isinstance(data, Iterable):
-        raise InvalidRequestError(
-            f"A {type(data).__name__} has no rows",
-            code="invalid_request",
-            fix="pass a frame of pandas, Polars or Arrow, or a list of dictionaries",
-        )
-    else:
-        yield from (dict(row) for row in data)
-
-
-def _pandas_records(frame: Any, finds_dates: bool) -> Iterator[dict[str, Any]]:
-    """The rows of a pandas frame. A named index is a column, and missing values are null."""
-    if levels := [n for n in frame.index.names if n is not None and n not in frame.columns]:
-        frame = frame.reset_index(levels)
-    names = list(map(str, frame.columns))
-    if len(set(names)) < len(names):
-        raise InvalidRequestError(
-            f"Columns have the same name: {', '.join(names)}",
-            code="invalid_request",
-            fix="rename them",
-        )
-    columns = []
-    for position in range(len(names)):
-        column = frame.iloc[:, position]
-        values = column.astype(object).where(column.notna(), None).tolist()
-        if (
-            finds_dates
-            and column.dtype.kind == "M"
-            and column.dt.tz is None
-            and (column.dropna().dt.normalize() == column.dropna()).all()
-        ):
-            values = [None if value is None else value.date() for value in values]
-        columns.append(values)
-    for row in zip(*columns, strict=True):
-        yield dict(zip(names, row, strict=True))
-
-
-def _json(value: Any) -> Any:
-    """The form of a value in a row. The schema decides about its type."""
-    match value:
-        case datetime() | date() | time():
-            return value.isoformat()
-        case Decimal() | UUID() | Duration():
-            return str(value)
-        case bytes():
-            return encode_bytes(value)
-        case timedelta():
-            return str(Duration.of(value))
-        case Node():
-            return value.key
-        case set() | frozenset():
-            return list(value)
-        case Mapping():
-            return dict(value)
-    return plain(value)
-
-
-_dump = json.JSONEncoder(default=_json, ensure_ascii=False, allow_nan=False).encode

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 import hashlib
 import uuid
 from collections import defaultdict
@@ -93,20 +92,41 @@ def typed_rows(
     return nodes, edges
 
 
-def open_rows(graph: networkx.Graph, label: str, type: str, key: str) -> tuple[Tables, Tables]:
-    """The stored rows of an open graph. Ids follow from names, so a second load is refused."""
-    ids, nodes, edges = {}, [], []
+def open_nodes(graph: networkx.Graph, label: str, key: str) -> dict[Hashable, dict[str, Any]]:
+    """The nodes by name. Ids follow from names, so two concurrent loads cannot both add one."""
+    nodes = {}
     for name, attributes in graph.nodes(data=True):
         labels = _labels(attributes, label)
-        ids[name] = attributes.get(":id") or _id(sorted(labels), attributes.get(":key", name))
-        properties = _stored(_properties(attributes, key, name))
-        nodes.append({"id": ids[name], "labels": labels, "properties": properties})
-    for source, target, attributes in graph.edges(data=True):
-        name = attributes.get(":type", type)
-        id = attributes.get(":id") or str(uuid.uuid4())
-        row = {"id": id, "type": name, "properties": _stored(_own(attributes))}
-        edges.append(row | {"from": ids[source], "to": ids[target]})
-    return {"Node": nodes}, {"Relationship": edges}
+        nodes[name] = {
+            "id": attributes.get(":id") or _id(sorted(labels), attributes.get(":key", name)),
+            "labels": labels,
+            "properties": _properties(attributes, key, name),
+        }
+    return nodes
+
+
+def open_edges(
+    graph: networkx.Graph, type: str, nodes: Mapping[Hashable, Mapping[str, Any]]
+) -> list[dict[str, Any]]:
+    """The edges. Only those from :func:`to_networkx` have an id."""
+    return [
+        {
+            "id": attributes.get(":id"),
+            "type": attributes.get(":type", type),
+            "properties": _own(attributes),
+            "from": nodes[source]["id"],
+            "to": nodes[target]["id"],
+        }
+        for source, target, attributes in graph.edges(data=True)
+    ]
+
+
+def stored(rows: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Nodes or edges as an open graph stores them."""
+    return [
+        row | {"id": row["id"] or str(uuid.uuid4()), "properties": _stored(row["properties"])}
+        for row in rows
+    ]
 
 
 def _labels(attributes: Mapping[str, Any], default: str) -> list[str]:
@@ -139,13 +159,11 @@ def _stored(properties: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _value(value: Any) -> Any:
-    """Stored rows have other forms than parameters for some values."""
+    """Stored rows have other forms than parameters for durations."""
     if isinstance(value, timedelta):
         value = Duration.of(value)
     if isinstance(value, Duration):
         return {"$duration": [value.months, value.days, value.seconds, value.nanoseconds]}
-    if isinstance(value, bytes):
-        return {"$bytes": base64.b64encode(value).decode()}
     return [_value(each) for each in value] if isinstance(value, (list, tuple)) else encode(value)
 
 

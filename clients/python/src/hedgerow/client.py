@@ -16,9 +16,10 @@ from types import TracebackType
 from typing import IO, Any, Literal, TypeVar
 
 from ._address import find
-from ._frames import Frame, write_records
+from ._frames import Frame
 from ._json import build
 from ._login import at_provider, current_token, login_file, save
+from ._tables import write_records
 from ._transport import Call, Transport, new_key, pages, path
 from .access import Access
 from .automation import Task, Webhooks, _body

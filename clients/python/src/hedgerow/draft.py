@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import os
+import signal
+import threading
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -11,6 +15,33 @@ if TYPE_CHECKING:
     from .graph import Graph
     from .models import Commit, Diff, Review
     from .result import Result
+
+
+@contextmanager
+def unwinding() -> Iterator[None]:
+    """Lets SIGTERM unwind the block before it ends the process, unless the program handles it."""
+    is_main = threading.current_thread() is threading.main_thread()
+    if not is_main or signal.getsignal(signal.SIGTERM) != signal.SIG_DFL:
+        yield
+        return
+    process, is_terminated = os.getpid(), False
+
+    def unwind(number: int, _: object) -> None:
+        nonlocal is_terminated
+        is_terminated = True
+        signal.signal(number, signal.SIG_DFL)
+        if os.getpid() != process:  # a forked child must leave the block to its parent
+            signal.raise_signal(number)
+        raise SystemExit(128 + number)
+
+    signal.signal(signal.SIGTERM, unwind)
+    try:
+        yield
+    finally:
+        if is_terminated:
+            signal.raise_signal(signal.SIGTERM)
+        elif signal.getsignal(signal.SIGTERM) is unwind:
+            signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
 @dataclass
@@ -46,10 +77,11 @@ class Draft:
         nodes: Mapping[str, Frame] | None = None,
         edges: Mapping[str, Frame] | None = None,
         *,
+        keys: Mapping[str, str] | None = None,
         message: str | None = None,
     ) -> Commit:
         """:meth:`Graph.load` on this branch."""
-        return self.graph.load(nodes, edges, at=self.name, message=message)
+        return self.graph.load(nodes, edges, at=self.name, keys=keys, message=message)
 
     def diff(self, *, limit: int = 100) -> Diff:
         """What the branch has changed so far."""

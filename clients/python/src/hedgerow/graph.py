@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 import os
-import tempfile
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from datetime import date, datetime, timedelta
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, Literal, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
-from . import _networkx
-from ._frames import Frame, write_rows
+from . import _loads
+from ._frames import Frame
 from ._http import Response
 from ._json import build
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
-from .draft import Draft
-from .errors import HedgerowError, InvalidRequestError, NotFoundError
+from .draft import Draft, unwinding
+from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 from .models import (
     Branch,
     Commit,
@@ -196,6 +195,10 @@ class Graph:
             with suppress(HedgerowError):
                 self._transport.json(Call("DELETE", path("queries", call.body.id)))
             raise
+        except HedgerowError as error:
+            if error.code == "request_too_large":
+                error.fix = "write many rows with graph.load(), or pass the parameter in slices"
+            raise
 
     def stream(
         self,
@@ -275,7 +278,7 @@ class Graph:
         return Call(
             "POST",
             self._path(*route),
-            {"values": "typed"},
+            {"values": "packed"},
             _QueryBody({name: value for name, value in body.items() if value is not None}),
             accept="application/x-ndjson",
             key=key or new_key(),
@@ -288,12 +291,17 @@ class Graph:
         *,
         at: str = "main",
         mode: Literal["merge", "replace", "insert", "sync"] = "merge",
+        keys: Mapping[str, str] | None = None,
         preview: bool = False,
         message: str | None = None,
         progress: bool | None = None,
         key: str | None = None,
     ) -> Commit:
         """Writes frames as one commit, or nothing if one row is invalid.
+
+        In an open graph, the names are labels and relationship types. Edges are named
+        ``Source:TYPE:Target``, or only ``TYPE`` if the load has one label. ``merge`` and
+        ``replace`` find an edge by its ends, and ``insert`` adds parallel ones. It has no ``sync``.
 
         Args:
             nodes: The rows by node type: frames of pandas, Polars or Arrow, or dictionaries. Each
@@ -305,32 +313,15 @@ class Graph:
             mode: ``merge`` inserts and updates, and keeps properties without a column. ``replace``
                 writes whole rows. ``insert`` refuses rows that exist. ``sync`` merges, and deletes
                 the rows that the frame lacks.
+            keys: In an open graph, the property that identifies the nodes of each label. Default:
+                that of its uniqueness constraint, else ``id``. Nodes without one are only added.
             preview: Whether to return the changes and write nothing.
             message: The message of the commit.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
             key: The idempotency key.
         """
-        fields: dict[str, Any] = {"on": at, "mode": mode, "preview": str(preview).lower()}
-        if message:
-            fields["message"] = message
-        with ExitStack() as stack:
-            files: list[tuple[str, IO[bytes]]] = []
-            for kind, tables in (("type", nodes or {}), ("edge", edges or {})):
-                for name, data in tables.items():
-                    file = stack.enter_context(tempfile.SpooledTemporaryFile(1 << 24))
-                    write_rows(kind, name, data, file)
-                    files.append((name, file))
-            if not files:
-                raise InvalidRequestError(
-                    "The load has no rows", code="invalid_request", fix="pass nodes or edges"
-                )
-            fields["rows"] = [name for name, _ in files]
-            call = Call(
-                "POST", self._path("load"), fields=fields, files=files, key=key or new_key()
-            )
-            return build(
-                Commit, await_written(call, self._transport, f"load {self.name}", progress)
-            )
+        load = _loads.Load(self, at, mode, preview, message, progress, key or new_key())
+        return load.frames(nodes or {}, edges or {}, keys or {})
 
     def load_networkx(
         self,
@@ -345,8 +336,9 @@ class Graph:
     ) -> Commit:
         """Writes a graph of NetworkX as one commit. Attributes become properties.
 
-        An undirected edge is written once. It only adds, and fails if a node exists. To write
-        computed values back, pass them to :meth:`query` as a parameter.
+        An undirected edge is written once. A node that exists gets the attributes and keeps its
+        other properties, as in ``networkx.compose``. So does an edge, unless it has a type with
+        generated ids.
 
         Args:
             graph: Of any of the four classes.
@@ -357,13 +349,8 @@ class Graph:
             message: The message of the commit.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
         """
-        schema = self._get("schema", at=at)
-        if schema.get("open"):
-            rows = _networkx.open_rows(graph, label, type, key)
-        else:
-            names = [each["name"] for each in schema["edges"]]
-            rows = _networkx.typed_rows(graph, label, type, key, names)
-        return self.load(*rows, at=at, mode="insert", message=message, progress=progress)
+        load = _loads.Load(self, at, "merge", False, message, progress, new_key())
+        return load.networkx(graph, label, type, key)
 
     def to_networkx(self, key: str | None = None, *, at: View = "main") -> networkx.MultiDiGraph:
         """All nodes and edges of a view. See :meth:`Result.to_networkx`."""
@@ -379,7 +366,7 @@ class Graph:
         then: Literal["merge", "review", "keep"] = "merge",
         message: str | None = None,
     ) -> Iterator[Draft]:
-        """A new branch for a ``with`` statement. An exception deletes it, and nothing has changed.
+        """A new branch for a ``with`` statement. An exception or SIGTERM deletes it.
 
         Others see none of its writes before the merge, and then all. Unlike a transaction it locks
         nothing, and its reads are not validated.
@@ -401,14 +388,21 @@ class Graph:
                 code="invalid_request",
                 fix="use 'merge' or 'review', or 'keep' without a message",
             )
-        created = self.create_branch(name or f"draft/{new_key()[:12]}", of)
-        draft = Draft(self, created.name, created.commit)
-        try:
-            yield draft
-        except BaseException:
-            with suppress(HedgerowError):
-                self.delete_branch(draft.name)
-            raise
+        with unwinding():
+            try:
+                created = self.create_branch(name or f"draft/{new_key()[:12]}", of)
+            except ConflictError as error:
+                error.fix = (
+                    f"leave the name out, or call delete_branch({name!r}) if it was left over"
+                )
+                raise
+            draft = Draft(self, created.name, created.commit)
+            try:
+                yield draft
+            except BaseException:
+                with suppress(HedgerowError):
+                    self.delete_branch(draft.name)
+                raise
         if then == "merge":
             try:
                 draft.merged = self.merge(draft.name, of, message=message)

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import cached_property, lru_cache
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, overload
 
 from . import _drawing, _frames, _networkx
+from ._columns import Column, decoded, joined, values
 from ._display import count_text, html_table, text_table
 from ._http import ConnectionLostError, Response
-from ._json import build
 from ._transport import IncompleteResponseError, Transport, json_lines
 from .errors import InvalidRequestError, error_of
 from .models import Counts, counts_text
-from .values import decode
 
 if TYPE_CHECKING:
     import networkx
@@ -54,8 +55,9 @@ class Row(tuple[Any, ...]):
         return _row, (tuple(self._positions), tuple(self))
 
 
-def row_type(columns: Sequence[str]) -> type[Row]:
-    """The class of the rows of one result, which knows its columns."""
+@lru_cache(maxsize=256)
+def row_type(columns: tuple[str, ...]) -> type[Row]:
+    """The class of the rows with these columns."""
     positions = {name: position for position, name in enumerate(columns)}
     return type("Row", (Row,), {"__slots__": (), "_positions": positions})
 
@@ -64,12 +66,17 @@ def _row(columns: tuple[str, ...], values: tuple[Any, ...]) -> Row:
     return row_type(columns)(values)
 
 
+def _rows(kind: type[Row], data: Sequence[Column]) -> list[Row]:
+    return list(map(kind, zip(*map(values, data), strict=True)))
+
+
 class Result(Sequence[Row]):
     """The rows of a query, which are all in memory.
 
+    It holds columns, from which frames are made. Rows are made when they are first read.
+
     Attributes:
         columns: The names of the columns.
-        rows: The rows.
         at: The view that the query read.
         commit: The commit that the query read, or made.
         truncated: Whether there are more than ``max_rows`` rows.
@@ -94,7 +101,9 @@ class Result(Sequence[Row]):
         warnings: Sequence[str] = (),
     ) -> None:
         self.columns = columns
-        self.rows = rows
+        self._data: list[Column] = (
+            [list(each) for each in zip(*rows, strict=True)] if rows else [[] for _ in columns]
+        )
         self.at = at
         self.commit = commit
         self.truncated = truncated
@@ -103,8 +112,13 @@ class Result(Sequence[Row]):
         self.milliseconds = milliseconds
         self.warnings = tuple(warnings)
 
+    @cached_property
+    def rows(self) -> list[Row]:
+        """The rows."""
+        return _rows(row_type(tuple(self.columns)), self._data)
+
     def __len__(self) -> int:
-        return len(self.rows)
+        return len(self._data[0]) if self._data else 0
 
     def __iter__(self) -> Iterator[Row]:
         return iter(self.rows)
@@ -121,17 +135,16 @@ class Result(Sequence[Row]):
         """The values of one column."""
         if name not in self.columns:
             raise KeyError(f"The result has no column {name!r}; it has {', '.join(self.columns)}")
-        position = self.columns.index(name)
-        return [tuple.__getitem__(row, position) for row in self.rows]
+        return list(values(self._data[self.columns.index(name)]))
 
     def scalar(self) -> Any:
         """The only value of a result with one row and one column."""
-        if len(self.rows) != 1 or len(self.columns) != 1:
+        if len(self) != 1 or len(self.columns) != 1:
             raise ValueError(
-                f"The result has {count_text(len(self.rows), 'row')} and"
+                f"The result has {count_text(len(self), 'row')} and"
                 f" {count_text(len(self.columns), 'column')}, not one value"
             )
-        return self.rows[0][0]
+        return values(self._data[0])[0]
 
     def to_dicts(self) -> list[dict[str, Any]]:
         """Each row as a dictionary."""
@@ -139,7 +152,7 @@ class Result(Sequence[Row]):
 
     def to_pandas(self) -> pandas.DataFrame:
         """The rows as a pandas frame. Nodes, edges and paths stay Python objects."""
-        return _frames.to_pandas(self.columns, self.rows)
+        return _frames.to_pandas(self.columns, self._data)
 
     def to_polars(self) -> polars.DataFrame:
         """The rows as a Polars frame. Nodes and edges become structs, and paths text.
@@ -147,11 +160,11 @@ class Result(Sequence[Row]):
         A column and a list have one type. Mixed values become text, and null where a list mixes
         maps with other values.
         """
-        return _frames.to_polars(self.columns, self.rows)
+        return _frames.to_polars(self.columns, self._data)
 
     def to_arrow(self) -> pyarrow.Table:
         """The rows as a table of Arrow. Nodes and edges become structs, and mixed columns text."""
-        return _frames.to_arrow(self.columns, self.rows)
+        return _frames.to_arrow(self.columns, self._data)
 
     def __arrow_c_stream__(self, requested_schema: Any = None) -> Any:
         """For libraries that read Arrow's PyCapsule interface, such as DuckDB. Needs pyarrow."""
@@ -172,19 +185,21 @@ class Result(Sequence[Row]):
         """
         return _networkx.to_networkx(self.rows, key)
 
-    def _foot(self) -> str:
-        rows = (
-            f"{len(self.rows):,} and more rows" if self.truncated else count_text(len(self), "row")
-        )
-        shown = f"first {_SHOWN} of " if len(self.rows) > _SHOWN else ""
+    def _feet(self) -> list[str]:
+        rows = f"{len(self):,} and more rows" if self.truncated else count_text(len(self), "row")
+        shown = f"first {_SHOWN} of " if len(self) > _SHOWN else ""
         changed = f"{counts_text(self.counts)}, " if self.counts else ""
-        return f"{changed}{shown}{rows} at {self.commit}, {self.milliseconds:,.0f} ms"
+        foot = f"{changed}{shown}{rows} at {self.commit}, {self.milliseconds:,.0f} ms"
+        return [foot, *(f"warning: {each}" for each in self.warnings)]
+
+    def _first(self) -> list[Row]:
+        return _rows(Row, [each[:_SHOWN] for each in self._data])
 
     def __repr__(self) -> str:
-        return text_table(self.columns, self.rows[:_SHOWN], self._foot())
+        return text_table(self.columns, self._first(), *self._feet())
 
     def _repr_html_(self) -> str:
-        table = html_table(self.columns, self.rows[:_SHOWN], self._foot())
+        table = html_table(self.columns, self._first(), *self._feet())
         return _drawing.svg(self.rows) + table
 
 
@@ -210,6 +225,10 @@ class ResultStream(Iterator[Row]):
         self.at: str = header["at"]
         self.commit: str = header["commit"]
         self._row = row_type(self.columns)
+        # The current batch, how many of its rows are taken, and its rows if they were needed.
+        self._batch: list[Column] = []
+        self._size = self._taken = 0
+        self._rows: list[Row] = []
 
     def _next(self) -> Any:
         try:
@@ -224,19 +243,29 @@ class ResultStream(Iterator[Row]):
             raise error_of(line["problem"], write=is_write, key=self._key)
         return line
 
-    def __next__(self) -> Row:
-        if self._summary is None:
+    def _has_rows(self) -> bool:
+        """Reads the next batch if the current one is used up."""
+        while self._taken == self._size and self._summary is None:
             line = self._next()
-            if isinstance(line, list):
-                return self._row(
-                    [decode(cell) if type(cell) in (dict, list) else cell for cell in line]
-                )
+            if isinstance(line, list):  # the request has not asked for values=packed
+                line = {"rows": 1, "columns": [[cell] for cell in line]}
+            if "columns" in line:
+                self._batch = list(map(decoded, line["columns"]))
+                self._size, self._taken, self._rows = line["rows"], 0, []
+                continue
             self._summary = line["summary"]
             # only a response that was read to its end leaves its connection for the next call
             with suppress(ValueError, ConnectionLostError):
                 next(self._lines, None)
             self.close()
-        raise StopIteration
+        return self._taken < self._size
+
+    def __next__(self) -> Row:
+        if not self._has_rows():
+            raise StopIteration
+        self._rows = self._rows or _rows(self._row, self._batch)
+        self._taken += 1
+        return self._rows[self._taken - 1]
 
     def batches(self, size: int = 100_000) -> Iterator[Result]:
         """The rest of the rows, as results of at most ``size`` rows, for example for frames."""
@@ -244,33 +273,39 @@ class ResultStream(Iterator[Row]):
             raise InvalidRequestError(
                 f"A batch has at least 1 row, not {size}", code="invalid_request"
             )
-        rows: list[Row] = []
-        for row in self:
-            rows.append(row)
-            if len(rows) == size:
-                yield self._result(rows)
-                rows = []
-        if rows:
-            yield self._result(rows)
+        while self._has_rows():
+            yield self._result(size)
 
     def result(self) -> Result:
         """The rest of the rows as one result in memory."""
-        return self._result(list(self))
+        return self._result(sys.maxsize)
 
-    def _result(self, rows: list[Row]) -> Result:
+    def _result(self, wanted: int) -> Result:
+        batches = []
+        while wanted and self._has_rows():
+            first, end = self._taken, min(self._size, self._taken + wanted)
+            is_whole = end - first == self._size
+            batches.append(self._batch if is_whole else [each[first:end] for each in self._batch])
+            self._taken, wanted = end, wanted - (end - first)
         summary = self._summary or {}
         written = summary.get("written", {})
-        return Result(
+        result = Result(
             self.columns,
-            rows,
+            [],
             at=self.at,
             commit=self.commit,
             truncated=summary.get("truncated", False),
-            counts=build(dict[str, Counts], written.get("counts", {})),
+            counts={
+                name: Counts(each["inserted"], each["updated"], each["deleted"])
+                for name, each in written.get("counts", {}).items()
+            },
             replayed=written.get("replayed", False),
             milliseconds=summary.get("statistics", {}).get("totalMs", 0),
             warnings=summary.get("warnings", ()),
         )
+        if batches:
+            result._data = list(map(joined, zip(*batches, strict=True)))
+        return result
 
     def close(self) -> None:
         """Ends the query if it still runs."""

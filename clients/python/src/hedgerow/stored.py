@@ -7,12 +7,11 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Literal
 
-from ._frames import parameter
 from ._json import build
+from ._tables import parameter
 from ._transport import Call, Transport, new_key, pages, path
 from .errors import InvalidRequestError
 from .models import StoredQuery
-from .values import encode
 
 
 class StoredQueries:
@@ -84,7 +83,7 @@ def encode_parameters(parameters: Mapping[str, Any] | None) -> dict[str, Any]:
     values = {}
     for name, value in (parameters or {}).items():
         try:
-            values[name] = encode(parameter(value))
+            values[name] = parameter(value)
         except TypeError as error:
             raise InvalidRequestError(f"${name}: {error}", code="invalid_request") from error
     return values

@@ -285,7 +285,7 @@ def encode(value: Any) -> Any:
         case UUID():
             return str(value)
         case bytes():
-            return encode_bytes(value)
+            return {"$bytes": encode_bytes(value)}
         case Node() | Edge() | Path():
             kind = type(value).__name__.lower()
             raise TypeError(f"A parameter cannot be a {kind}: pass the key, and MATCH it")

@@ -5,6 +5,8 @@ import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.PackedColumn;
+import dev.hedgerow.schema.Blob;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
@@ -16,9 +18,11 @@ import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +103,12 @@ public final class QueryParameters {
         if (type.equals("$point") && value instanceof List<?> parts) {
             return point(parts);
         }
+        if (type.equals("$rows")) {
+            return rows(value);
+        }
+        if (type.equals("$bytes")) {
+            return bytes(value);
+        }
         String text = String.valueOf(value);
         if (text.length() > TEXT_MAX) {
             throw invalid(
@@ -119,7 +129,7 @@ public final class QueryParameters {
                         throw invalid(
                                 "'%s' is not the type of a parameter: expected $date, $localtime, $time,"
                                                 .formatted(type)
-                                        + " $localdatetime, $datetime, $duration, $decimal, $float, $point or"
+                                        + " $localdatetime, $datetime, $duration, $decimal, $float, $point, $bytes, $rows or"
                                         + " $map");
             };
         } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
@@ -127,6 +137,50 @@ public final class QueryParameters {
                     "The parameter {\"%s\": \"%s\"} is not valid: %s"
                             .formatted(type, text, e.getMessage()));
         }
+    }
+
+    private static Blob bytes(@Nullable Object json) {
+        try {
+            return new Blob(Base64.getDecoder().decode(json instanceof String text ? text : "?"));
+        } catch (IllegalArgumentException _) {
+            throw invalid("A parameter of the type '$bytes' is a string in base64.");
+        }
+    }
+
+    /** A column has a value for each row, so the size of the request bounds their number. */
+    private ColumnRows rows(@Nullable Object json) {
+        if (!(json instanceof Map<?, ?> table)
+                || table.size() != 2
+                || !(table.get("rows") instanceof Number rows)
+                || rows.intValue() < 0
+                || rows.intValue() != rows.doubleValue()
+                || !(table.get("columns") instanceof Map<?, ?> given)
+                || given.isEmpty()) {
+            throw invalid(
+                    "A $rows has the number 'rows', and at least one column in the map 'columns'.");
+        }
+        int size = rows.intValue();
+        var columns = new LinkedHashMap<String, IntFunction<@Nullable Object>>();
+        given.forEach((name, column) -> {
+            try {
+                columns.put(String.valueOf(name), column(column, size));
+            } catch (IllegalArgumentException e) {
+                throw invalid(
+                        "The column '%.100s' of a $rows is not valid: %s"
+                                .formatted(name, e.getMessage()));
+            }
+        });
+        return new ColumnRows(size, columns, given);
+    }
+
+    private IntFunction<@Nullable Object> column(@Nullable Object json, int size) {
+        if (json instanceof Map<?, ?> packed) {
+            return PackedColumn.parse(packed, size)::value;
+        }
+        if (value(json) instanceof List<?> values && values.size() == size) {
+            return values::get;
+        }
+        throw new IllegalArgumentException("expected a list of %d values".formatted(size));
     }
 
     /** Parses a point from its SRID, followed by its coordinates. */

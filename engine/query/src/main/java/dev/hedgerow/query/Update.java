@@ -30,6 +30,7 @@ final class Update {
     private final WriteAccess access;
     private final BiFunction<Call, GraphVersion, PreparedQuery> planner;
     private WriteAccess.@Nullable Author author;
+    private @Nullable String text;
 
     /**
      * The result of the last execution.
@@ -122,7 +123,10 @@ final class Update {
 
     /** Returns the query with its parameters, to which an idempotency key is bound. */
     private String text() {
-        return call.request().text() + "\n" + printable(call.request().parameters());
+        if (text == null) {
+            text = call.request().text() + "\n" + printable(call.request().parameters());
+        }
+        return text;
     }
 
     /** Converts a value so that only equal values of equal types print the same. */
@@ -131,6 +135,7 @@ final class Update {
             case null -> null;
             case Long _, Double _, Boolean _ -> value;
             case Blob blob -> "blob" + printable(Values.toJson(blob, false));
+            case ColumnRows rows -> "rows" + printable(rows.json());
             case List<?> list -> list.stream().<@Nullable Object>map(Update::printable).toList();
             case Map<?, ?> map -> {
                 var sorted = new TreeMap<String, @Nullable Object>();

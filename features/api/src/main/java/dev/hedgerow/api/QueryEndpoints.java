@@ -27,7 +27,15 @@ public interface QueryEndpoints {
      * $duration}, {@code $decimal}, {@code $bytes} (base64), {@code $float} for {@code NaN} and
      * infinity, {@code $point}, {@code $node}, {@code $edge} and {@code $path}. A map whose only
      * name begins with {@code $} is inside {@code {"$map": …}}. Parameters have the same form,
-     * without bytes, nodes, edges and paths.
+     * without nodes, edges and paths. {@code {"$rows": {"rows": 2, "columns": {"name": ["a",
+     * null]}}}} is a list of maps.
+     *
+     * <p>{@code values=packed} is {@code typed}, and a stream has batches in place of rows: {@code
+     * {"rows": 2, "columns": […]}}. A column is a list of values, or {@code {"type", "data",
+     * "nulls", "zone"}}. {@code data} is the base64 of eight little-endian bytes for each row, of
+     * the type {@code integer}, {@code float}, or since 1970 {@code date}, {@code micros} or {@code
+     * nanos}. {@code nulls} has a byte for each row, 1 for null. Times without a {@code zone} are
+     * local.
      */
     Endpoint<QueryInGraph, QueryResult> QUERY =
             Endpoint.post("/v1/graphs/{graph}/query", QueryInGraph.class, QueryResult.class)
@@ -100,12 +108,13 @@ public interface QueryEndpoints {
      * How values are written.
      *
      * @param numbers {@code safe} writes integers above 2^53 as strings
-     * @param values {@code typed} names the types of dates, decimals and other values
+     * @param values {@code typed} names the types of dates, decimals and other values. {@code
+     *     packed} does too, and streams rows as batches of columns.
      */
     record ValueForm(
             @Constraint(oneOf = {"plain", "safe"}) Optional<String> numbers,
             @Constraint(
-                            oneOf = {"plain", "typed"},
+                            oneOf = {"plain", "typed", "packed"},
                             byDefault = "plain")
                     Optional<String> values) {
 

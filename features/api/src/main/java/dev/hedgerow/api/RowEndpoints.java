@@ -188,6 +188,10 @@ public interface RowEndpoints {
      *     Parquet file.
      * @param edge such as {@code Route=flights.csv:from=origin,to=destination,flights=count}
      * @param rows the names of JSONL files
+     * @param columns the names of files whose lines are batches of up to 4,096 rows: {@code
+     *     {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or
+     *     packed as in the result of a query. Edges have {@code edge} in place of {@code type}, and
+     *     in {@code from} and {@code to} a list with a column for each part of the key.
      */
     record LoadForm(
             Optional<String> on,
@@ -201,5 +205,6 @@ public interface RowEndpoints {
             Optional<List<String>> node,
             Optional<List<String>> edge,
             Optional<List<String>> rows,
+            Optional<List<String>> columns,
             List<byte[]> file) {}
 }

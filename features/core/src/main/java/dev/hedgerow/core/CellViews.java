@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.PackedColumn;
 import dev.hedgerow.query.QueryParameters;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
@@ -24,6 +25,8 @@ import java.time.temporal.Temporal;
 import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -43,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * with {@code $}. Parameters of queries have the same form.
  */
 public final class CellViews {
+    private static final int BATCH_ROWS = 8_192;
+
     private final GraphVersion version;
     private final Form form;
     private final Set<String> omitted;
@@ -68,14 +73,52 @@ public final class CellViews {
      *
      * @param safe whether integers beyond 2^53 are written as strings
      * @param typed whether values that JSON does not have show their type
+     * @param packed whether a stream has batches of columns in place of rows
      */
-    public record Form(boolean safe, boolean typed) {
+    public record Form(boolean safe, boolean typed, boolean packed) {
         /** Parses the form that a request asks for. */
         public static Form of(ValueForm form) {
+            String values = form.values().filter(word -> !word.isEmpty()).orElse("plain");
+            if (!List.of("plain", "typed", "packed").contains(values)) {
+                throw Call.invalid(
+                        "'values' is plain, typed or packed, not '%.100s'".formatted(values));
+            }
             return new Form(
                     Parameters.safeNumbers(form.numbers()),
-                    Parameters.isSecond("values", form.values(), "plain", "typed"));
+                    !values.equals("plain"),
+                    values.equals("packed"));
         }
+    }
+
+    /** Writes rows to a stream: a line for each, or batches of columns. */
+    void write(List<List<@Nullable Object>> rows, LineSink lines) {
+        if (!form.packed()) {
+            rows.forEach(row -> lines.line(row(row)));
+            return;
+        }
+        for (int first = 0; first < rows.size(); first += BATCH_ROWS) {
+            var batch = rows.subList(first, Math.min(rows.size(), first + BATCH_ROWS));
+            var columns = new ArrayList<Object>();
+            for (int i = 0; i < batch.getFirst().size(); i++) {
+                columns.add(column(batch, i));
+            }
+            lines.line(Map.of("rows", batch.size(), "columns", columns));
+        }
+    }
+
+    private Object column(List<List<@Nullable Object>> rows, int column) {
+        @Nullable Object[] values = new Object[rows.size()];
+        boolean isText = true;
+        for (int row = 0; row < values.length; row++) {
+            values[row] = rows.get(row).get(column);
+            isText &= values[row] == null || values[row] instanceof String;
+        }
+        // An array of strings is written without a lookup of the serializer for each.
+        return isText
+                ? Arrays.copyOf(values, values.length, String[].class)
+                : PackedColumn.of(values)
+                        .<Object>map(PackedColumn::json)
+                        .orElseGet(() -> cells(Arrays.asList(values)));
     }
 
     public List<@Nullable Object> row(List<@Nullable Object> row) {
@@ -114,7 +157,9 @@ public final class CellViews {
             case RelationshipValue edge -> edge(edge);
             case PathValue path ->
                     new QueryResult.PathCell(cells(path.nodes()), cells(path.relationships()));
-            case ZonedDateTime time when time.getOffset().equals(ZoneOffset.UTC) ->
+            case ZonedDateTime time
+                    when (form.typed() ? time.getZone() : time.getOffset())
+                            .equals(ZoneOffset.UTC) ->
                     time.toInstant().toString();
             case Temporal _, DurationValue _ -> cell.toString();
             case PointValue point ->

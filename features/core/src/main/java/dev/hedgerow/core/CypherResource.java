@@ -39,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Cypher over HTTP, and the lists of running and slow queries. A query is a serializable,
@@ -304,9 +303,7 @@ public final class CypherResource {
                                     // A long result ends with its token.
                                     var _ = call.reauthenticate();
                                 }
-                                for (List<@Nullable Object> row : rows) {
-                                    lines.line(cells.row(row));
-                                }
+                                cells.write(rows, lines);
                                 lines.flush();
                             });
             lines.line(QueryLine.of(views.summary(stream, summary)));

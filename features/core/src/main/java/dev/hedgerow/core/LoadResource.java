@@ -30,7 +30,7 @@ public final class LoadResource {
     static final String LOAD_ROWS = "load rows";
 
     private static final Set<String> FIELDS =
-            Set.of("on", "message", "mode", "preview", "nulls", "node", "edge", "rows");
+            Set.of("on", "message", "mode", "preview", "nulls", "node", "edge", "rows", "columns");
     private static final long LOAD_BYTES_MAX = 64 << 20;
     private static final int LARGE_LOADS = 4;
     private static final int BUFFER_FACTOR = 4;
@@ -265,7 +265,7 @@ public final class LoadResource {
             for (String name : form.names()) {
                 if (!FIELDS.contains(name)) {
                     throw Call.invalid(
-                            "The form has no field '%s': fields are on, message, mode, preview, nulls, node, edge, rows, file"
+                            "The form has no field '%s': fields are on, message, mode, preview, nulls, node, edge, rows, columns, file"
                                     .formatted(name));
                 }
             }
@@ -296,9 +296,13 @@ public final class LoadResource {
                 Form.File file = file(name);
                 sources.add(JsonLines.of(file.open(), name, OptionalLong.of(file.bytes())));
             }
+            for (String name : form.fields("columns")) {
+                Form.File file = file(name);
+                sources.add(JsonLines.ofColumns(file.open(), name, OptionalLong.of(file.bytes())));
+            }
             if (sources.isEmpty()) {
                 throw Call.invalid(
-                        "A load needs at least one of 'node', 'edge' and 'rows', and its file");
+                        "A load needs at least one of 'node', 'edge', 'rows' and 'columns', and its file");
             }
         }
 

@@ -41,7 +41,7 @@ public final class Parameters {
     }
 
     /** Whether a parameter with two values has the second one, which is not the default. */
-    public static boolean isSecond(
+    private static boolean isSecond(
             String name, Optional<String> value, String first, String second) {
         String word = nonEmpty(value).orElse(first);
         if (!word.equals(first) && !word.equals(second)) {

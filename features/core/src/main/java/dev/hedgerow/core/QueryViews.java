@@ -47,10 +47,7 @@ record QueryViews(
         QueryResult.Summary summary = summary(answer);
         return Reply.lines(lines -> {
             lines.line(QueryLine.of(header(answer.commit(), answer.columns(), answer.rows())));
-            var cells = new CellViews(answer.version(), form);
-            for (List<@Nullable Object> row : answer.rows()) {
-                lines.line(cells.row(row));
-            }
+            new CellViews(answer.version(), form).write(answer.rows(), lines);
             lines.line(QueryLine.of(summary));
         });
     }

@@ -63,7 +63,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
         if (body.cypher().isPresent() && body.queries().isPresent()) {
             throw Call.invalid("A comparison has either 'cypher' or 'queries', and not both");
         }
-        var form = new CellViews.Form(Parameters.safeNumbers(request.numbers()), false);
+        var form = new CellViews.Form(Parameters.safeNumbers(request.numbers()), false, false);
         Optional<ViewAddress> from = body.from().map(ViewAddress::parse);
         Graph graph =
                 core.authorizer()

@@ -1,5 +1,6 @@
 package dev.hedgerow.files;
 
+import dev.hedgerow.files.text.ColumnLinesSource;
 import dev.hedgerow.files.text.Input;
 import dev.hedgerow.files.text.JsonLinesSource;
 import java.io.InputStream;
@@ -26,5 +27,15 @@ public final class JsonLines {
     /** Reads a stream, which the source closes; {@code name} appears in places. */
     public static RowSource of(InputStream stream, String name, OptionalLong bytesTotal) {
         return new JsonLinesSource(new Input(stream, name, bytesTotal));
+    }
+
+    /**
+     * Reads a stream whose lines are batches of at most {@link RowBatch#ROWS} rows: {@code {"type":
+     * "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list of raw values, or a
+     * {@link dev.hedgerow.kernel.PackedColumn}. Edges have {@code edge} in place of {@code type},
+     * and in {@code from} and {@code to} a list with a column for each part of the key.
+     */
+    public static RowSource ofColumns(InputStream stream, String name, OptionalLong bytesTotal) {
+        return new ColumnLinesSource(new Input(stream, name, bytesTotal));
     }
 }

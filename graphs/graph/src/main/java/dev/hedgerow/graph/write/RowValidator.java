@@ -177,6 +177,13 @@ public final class RowValidator {
         } else {
             unread.add();
         }
+        if (rowMapper.schema().isOpen()) {
+            violations.add(
+                    row.place().toString(),
+                    "the graph is open, so it has no %s type '%s'".formatted(kind, type),
+                    "write the rows with Cypher, or use 'hedgerow import' or Python's load");
+            return;
+        }
         List<EdgeType> pairs = rowMapper.schema().edges(type);
         if (!node && pairs.size() > 1) {
             violations.add(

@@ -1,0 +1,266 @@
+"""Converts frames of pandas, Polars and Arrow to columns, and writes them for loads."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from datetime import date, datetime, time, timedelta, timezone
+from decimal import Decimal
+from typing import IO, Any
+from uuid import UUID
+
+from ._columns import Column, Packed, Table, column_json, joined, length, rows_json, values
+from ._frames import Frame, library
+from .errors import InvalidRequestError
+from .values import Duration, Node, encode, encode_bytes, plain
+
+#: pandas has no type for dates. These are the units in which local midnights can count as dates.
+ALL_UNITS = ("s", "ms", "us", "ns")
+_BATCH_ROWS = 4096
+_BATCH_BYTES = 1 << 20
+
+
+def tables(data: Any, dates: Collection[str] = (), packs: bool = True) -> Iterable[Table] | None:
+    """The consecutive parts of a frame. ``None`` if the data is no frame."""
+    module = type(data).__module__.partition(".")[0]
+    if module == "pandas" and hasattr(data, "itertuples"):
+        return [_of_pandas(data, dates, packs)]
+    if module == "polars" and (hasattr(data, "collect") or hasattr(data, "iter_rows")):
+        columns = data.lazy().collect().get_columns()
+        return [{each.name: _polars(each) if packs else each.to_list() for each in columns}]
+    if hasattr(data, "__arrow_c_stream__") and not hasattr(data, "to_dicts"):
+        return (
+            {
+                name: _arrow(each) if packs else each.to_pylist()
+                for name, each in zip(batch.schema.names, batch.columns, strict=True)
+            }
+            for batch in library("pyarrow").RecordBatchReader.from_stream(data)
+        )
+    return None
+
+
+def whole(parts: Iterable[Table]) -> Table:
+    found = list(parts)
+    return {name: joined([part[name] for part in found]) for name in (found[0] if found else ())}
+
+
+def records(data: Any) -> Iterator[dict[str, Any]]:
+    """The rows of any data as new dictionaries."""
+    if (parts := tables(data, ALL_UNITS, packs=False)) is not None:
+        for table in parts:
+            for row in zip(*map(values, table.values()), strict=True):
+                yield dict(zip(table, row, strict=True))
+    elif hasattr(data, "to_dicts"):
+        yield from data.to_dicts()
+    elif isinstance(data, (str, bytes, Mapping)) or not isinstance(data, Iterable):
+        raise InvalidRequestError(
+            f"A {type(data).__name__} has no rows",
+            code="invalid_request",
+            fix="pass a frame of pandas, Polars or Arrow, or a list of dictionaries",
+        )
+    else:
+        yield from (dict(row) for row in data)
+
+
+def parameter(value: Any) -> Any:
+    """The JSON of a parameter, in which a frame is a list of maps."""
+    if not hasattr(value, "columns"):
+        return encode(value)
+    parts = tables(value)
+    return encode(list(records(value))) if parts is None else rows_json(whole(parts))
+
+
+def _of_pandas(frame: Any, dates: Collection[str], packs: bool) -> Table:
+    """A named index is a column, and missing values are null."""
+    if levels := [n for n in frame.index.names if n is not None and n not in frame.columns]:
+        frame = frame.reset_index(levels)
+    names = list(map(str, frame.columns))
+    if len(set(names)) < len(names):
+        raise InvalidRequestError(
+            f"Columns have the same name: {', '.join(names)}",
+            code="invalid_request",
+            fix="rename them",
+        )
+    return {name: _pandas(frame.iloc[:, at], dates, packs) for at, name in enumerate(names)}
+
+
+def _pandas(column: Any, dates: Collection[str], packs: bool) -> Column:
+    dtype, missing = column.dtype, column.isna().to_numpy(bool)
+    if hasattr(dtype, "pyarrow_dtype") and packs:
+        return joined(
+            [_arrow(each) for each in library("pyarrow").table([column], ["c"])[0].chunks]
+        )
+    if dtype.kind == "M" and not hasattr(dtype, "pyarrow_dtype"):
+        zone, unit = column.dt.tz, column.dt.unit
+        times = (column if zone is None else column.dt.tz_convert(None)).to_numpy()
+        if zone is None and unit in dates and (missing | (times.astype("M8[D]") == times)).all():
+            days = Packed("date", times.astype("<M8[D]").tobytes(), missing.tobytes())
+            return days if packs else values(days)
+        if packs and (zone is None or _zone(zone)):
+            type, unit = ("nanos", "ns") if unit == "ns" else ("micros", "us")
+            data = times.astype(f"<M8[{unit}]").tobytes()
+            return Packed(type, data, missing.tobytes(), zone and _zone(zone))
+    if packs and dtype.kind in "iuf" and str(dtype).lower() != "uint64":
+        type, form = ("float", "<f8") if dtype.kind == "f" else ("integer", "<i8")
+        return Packed(type, column.fillna(0).to_numpy(form).tobytes(), missing.tobytes())
+    found: list[Any] = column.astype(object).tolist()
+    for row in missing.nonzero()[0].tolist():
+        found[row] = None
+    return found
+
+
+def _zone(zone: Any) -> str | None:
+    """The name of a ``tzinfo``, or of a zone of Polars or Arrow, as the node reads it."""
+    name = getattr(zone, "key", None) or getattr(zone, "zone", zone)
+    if not isinstance(name, str):
+        if (offset := zone.utcoffset(None)) is None:
+            return None
+        name = time(tzinfo=timezone(offset)).isoformat().removeprefix("00:00:00")
+    return "Z" if name in ("UTC", "+00:00") else name
+
+
+def _polars(column: Any) -> Column:
+    pl, dtype, zone = library("polars"), column.dtype, None
+    if dtype in (pl.Int8, pl.Int16, pl.Int32, pl.Int64, pl.UInt8, pl.UInt16, pl.UInt32):
+        type = "integer"
+    elif dtype.is_float():
+        type = "float"
+    elif dtype == pl.Date:
+        type = "date"
+    elif dtype == pl.Datetime:
+        type = "nanos" if dtype.time_unit == "ns" else "micros"
+        column = column if type == "nanos" else column.dt.cast_time_unit("us")
+        zone = dtype.time_zone and _zone(dtype.time_zone)
+    else:
+        return list(column.to_list())
+    nulls = bytes(column.is_null().to_list()) if column.null_count() else b""
+    return Packed.of(type, column.to_physical().fill_null(0).to_list(), nulls, zone)
+
+
+def _arrow(column: Any) -> Column:
+    pa, kind, zone = library("pyarrow"), column.type, None
+    if not len(column):
+        return []
+    if pa.types.is_integer(kind) and kind != pa.uint64():
+        type, column = "integer", column.cast(pa.int64())
+    elif pa.types.is_floating(kind):
+        type, column = "float", column.cast(pa.float64())
+    elif pa.types.is_date32(kind):
+        type, column = "date", column.cast(pa.int32()).cast(pa.int64())
+    elif pa.types.is_timestamp(kind):
+        type = "nanos" if kind.unit == "ns" else "micros"
+        column = column if type == "nanos" else column.cast(pa.timestamp("us", kind.tz))
+        zone = kind.tz and _zone(kind.tz)
+    else:
+        return list(column.to_pylist())
+    nulls = bytes(column.is_null().to_pylist()) if column.null_count else b""
+    data = column.buffers()[1].slice(8 * column.offset, 8 * len(column)).to_pybytes()
+    return Packed(type, data, nulls, zone)
+
+
+def write_load(kind: str, name: str, data: Frame, target: IO[bytes]) -> str:
+    """Writes data as a file of a load. Returns the field of the form that names such files.
+
+    Args:
+        kind: ``type`` for nodes, ``edge`` for edges.
+        name: The name of the node type or edge type.
+        data: A frame, which is sent as columns, or dictionaries, which can differ in their names.
+        target: Receives the lines.
+    """
+    parts = tables(data, ALL_UNITS)
+    if parts is None:
+        for number, row in enumerate(records(data), 1):
+            ends = take_ends(name, row) if kind == "edge" else {}
+            target.write(_line({kind: name, **ends, "data": row}, f"Row {number} of {name}"))
+        return "rows"
+    before = 0
+    for table in parts:
+        size = length(table)
+        ends = take_ends(name, table) if kind == "edge" and size else {}
+        keys = {end: _key_columns(name, column) for end, column in ends.items()}
+        first, step = 0, _BATCH_ROWS
+        while first < size:
+            rows = slice(first, min(size, first + step))
+            batch = {
+                kind: name,
+                "rows": rows.stop - first,
+                "columns": {each: column_json(column[rows]) for each, column in table.items()},
+                **{end: [column_json(part[rows]) for part in key] for end, key in keys.items()},
+            }
+            line = _line(batch, f"Rows {before + first + 1} to {before + rows.stop} of {name}")
+            if len(line) > _BATCH_BYTES and rows.stop - first > 1:
+                step = max(1, (rows.stop - first) * _BATCH_BYTES // len(line) // 2)
+                continue
+            target.write(line)
+            first, step = rows.stop, min(_BATCH_ROWS, step * _BATCH_BYTES // len(line) // 2 + 1)
+        before += size
+    return "columns"
+
+
+def _key_columns(name: str, end: Column) -> list[Column]:
+    """A column for each part of a key."""
+    if isinstance(end, Packed) or not any(isinstance(each, (list, tuple)) for each in end):
+        return [end]
+    if len({len(each) if isinstance(each, (list, tuple)) else -1 for each in end}) > 1:
+        raise InvalidRequestError(
+            f"The ends of the edges {name} differ in the number of their values",
+            code="invalid_request",
+            fix="give each of them all parts of the key",
+        )
+    return [list(part) for part in zip(*end, strict=True)]
+
+
+def take_ends(name: str, columns: dict[str, Any]) -> dict[str, Any]:
+    """Removes ``from`` and ``to`` from a table or a row, which leaves the properties."""
+    if "from" not in columns or "to" not in columns:
+        raise InvalidRequestError(
+            f"The edges {name} need the columns 'from' and 'to', with the keys of their nodes;"
+            f" there are {', '.join(map(str, columns))}",
+            code="invalid_request",
+            fix="rename the columns",
+        )
+    ends = {word: columns.pop(word) for word in ("from", "to")}
+    for word in ends:
+        if f"`{word}`" in columns:
+            columns[word] = columns.pop(f"`{word}`")
+    return ends
+
+
+def write_records(name: str, data: Frame, target: IO[bytes]) -> None:
+    """Writes data as a JSONL file for an import, one flat object a line."""
+    for number, row in enumerate(records(data), 1):
+        target.write(_line(row, f"Row {number} of {name}"))
+
+
+def _line(value: Any, what: str) -> bytes:
+    try:
+        return f"{_dump(value)}\n".encode()
+    except (TypeError, ValueError) as error:
+        raise InvalidRequestError(
+            f"{what} cannot be sent: {error}", code="invalid_request"
+        ) from error
+
+
+def _json(value: Any) -> Any:
+    """The form of a value in a row. The schema decides about its type."""
+    match value:
+        case datetime() | date() | time():
+            return value.isoformat()
+        case Decimal() | UUID() | Duration():
+            return str(value)
+        case bytes():
+            return encode_bytes(value)
+        case timedelta():
+            return str(Duration.of(value))
+        case Node():
+            return value.key
+        case set() | frozenset():
+            return list(value)
+        case Mapping():
+            return dict(value)
+    return plain(value)
+
+
+_dump = json.JSONEncoder(
+    default=_json, ensure_ascii=False, allow_nan=False, separators=(",", ":")
+).encode

@@ -1,0 +1,258 @@
+"""Frames go in and out as columns, on typed and open graphs."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+import sys
+from datetime import date, datetime, time, timedelta, timezone
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+import networkx
+import pandas
+import polars
+import polars.testing
+import pytest
+from conftest import Node
+from test_interchange import _run_with_pyarrow, new
+
+import hedgerow
+from hedgerow import Counts, Graph
+
+TYPED = """node T {
+    id: I64 @key  n: I64?  x: F64?  ok: Bool?  s: String?  day: Date?  at: DateTime?  b: Blob?
+    l: [I64]?  price: Decimal(9,2)?
+}"""
+NOON = datetime(2026, 1, 31, 12, 0, 0, 123456)
+#: With 1,500 times these rows, a column has several batches, and one of them has only nulls.
+COPIES = pytest.mark.parametrize("copies", [1, 1500])
+KINDS = pytest.mark.parametrize("schema", [TYPED, None], ids=["typed", "open"])
+
+
+def columns(copies: int, schema: str | None) -> dict[str, list[Any]]:
+    common = {
+        "n": (2**63 - 1, -(2**62) - 1),
+        "x": (0.1, -1e300),
+        "ok": (True, False),
+        "s": ('é😀"\n', ""),
+        "day": (date(1969, 12, 31), date(2024, 2, 29)),
+        "at": (NOON, datetime(1901, 7, 1)),
+        "b": (b"\0\xff", b""),
+        "l": ([1, 2], []),
+    }
+    typed = {"price": (Decimal("1.50"), Decimal("-0.01"))}
+    other = {"local": (NOON, NOON), "clock": (time(1, 2), time(0)), "d": (timedelta(-1, 5),) * 2}
+    pairs = common | (typed if schema else other)
+    rows = {name: [None] * copies + [*pair] * copies for name, pair in pairs.items()}
+    return {"id": list(range(3 * copies)), **rows}
+
+
+def trip(graph: Graph, frame: Any) -> hedgerow.Result:
+    graph.load({"T": frame})
+    names = ", ".join(f"t.{name} AS {name}" for name in frame.columns)
+    return graph.query(f"MATCH (t:T) RETURN {names} ORDER BY id")
+
+
+@COPIES
+@KINDS
+def test_pandas_frame_returns_equal(db: hedgerow.Client, schema: str | None, copies: int) -> None:
+    types = {"n": "Int64", "ok": "boolean", "day": "M8[s]", "at": "M8[us]", "local": "M8[us]"}
+    types["d"] = "m8[us]"
+    data = columns(copies, schema)
+    frame = pandas.DataFrame({k: pandas.Series(v, dtype=types.get(k)) for k, v in data.items()})
+    frame["at"] = frame["at"].dt.tz_localize("UTC").dt.tz_convert("Europe/London")
+
+    got = trip(new(db, schema), frame).to_pandas()
+
+    if schema:
+        frame["at"] = frame["at"].dt.tz_convert("UTC")
+    pandas.testing.assert_frame_equal(got, frame, check_exact=True)
+
+
+@COPIES
+@KINDS
+def test_polars_frame_returns_equal(db: hedgerow.Client, schema: str | None, copies: int) -> None:
+    frame = polars.DataFrame(columns(copies, schema))
+    frame = frame.with_columns(polars.col("at").dt.replace_time_zone("Europe/London"))
+
+    got = trip(new(db, schema), frame).to_polars()
+
+    if schema:
+        frame = frame.with_columns(polars.col("at").dt.convert_time_zone("UTC"))
+    polars.testing.assert_frame_equal(got, frame, check_exact=True)
+
+
+def test_arrow_table_returns_equal(node: Node) -> None:
+    _run_with_pyarrow(Path(__file__).with_name("pyarrow_frames.py"), node.data, TYPED)
+
+
+def test_open_graph_keeps_nanoseconds_and_offsets(db: hedgerow.Client) -> None:
+    times = pandas.Series([NOON] * 1500 + [pandas.Timestamp(1)], dtype="M8[ns]")
+    zone = timezone(timedelta(hours=-3, minutes=-30))
+    frame = pandas.DataFrame({"id": range(1501), "a": times, "b": times.dt.tz_localize(zone)})
+
+    result = trip(new(db), frame)
+
+    pandas.testing.assert_frame_equal(result.to_pandas(), frame, check_exact=True)
+    assert result[0] == (0, NOON, NOON.replace(tzinfo=zone))
+
+
+def test_typed_time_is_an_instant_in_microseconds(db: hedgerow.Client) -> None:
+    graph = new(db, TYPED)
+    for at, problem in (
+        ("2026-01-31 12:00", "no offset"),
+        ("2026-01-31 12:00:00.1234567Z", "finer"),
+    ):
+        with pytest.raises(hedgerow.InvalidDataError, match=f"T:1: at: .*{problem}"):
+            graph.load({"T": pandas.DataFrame({"id": [1], "at": [pandas.Timestamp(at)]})})
+
+
+def test_column_whose_type_changes_keeps_its_values(shop: Graph) -> None:
+    query = "UNWIND range(1, 2500) AS i RETURN CASE WHEN i <= 1000 THEN i ELSE i / 2.0 END AS v"
+
+    assert list(map(repr, shop.query(query).column("v")[999:1001])) == ["1000", "500.5"]
+    assert shop.query("RETURN date({year: 10000})").scalar() == "+10000-01-01"
+
+
+def test_wide_rows_and_composite_keys_are_loaded(db: hedgerow.Client) -> None:
+    graph = new(db, "node A { a: I64 b: String s: String @key(a, b) } edge R: A -> A")
+    nodes = pandas.DataFrame({"a": range(50), "b": "b", "s": "s" * 100_000})
+    edges = pandas.DataFrame({"from": [(1, "b")], "to": [(2, "b")]})
+
+    assert graph.load({"A": nodes}, {"R": edges}).counts == {"A": Counts(50), "R": Counts(1)}
+
+
+PEOPLE = "MATCH (p:Person) RETURN properties(p) ORDER BY p.id"
+
+
+def test_open_graph_takes_labels_and_types_from_the_names(db: hedgerow.Client) -> None:
+    graph, odd = new(db), 'A `b` \\u0060 "%s'
+    graph.query("CREATE CONSTRAINT FOR (t:Town) REQUIRE t.name IS UNIQUE")
+    graph.query("CREATE (:Person {id: 1, age: 30})")
+    nodes = {
+        "Person": pandas.DataFrame({"id": [1, 2], "name": ["Ada", None]}),
+        "Town": polars.DataFrame({"name": ["Bonn"]}),
+        odd: [{odd: 7}],
+    }
+    edges = {
+        "Person:LIVES_IN:Town": pandas.DataFrame({"from": [1, 2], "to": "Bonn"}),
+        f"Person:HAS:{odd}": [{"from": 1, "to": 7, "`from`": 1990}],
+    }
+
+    commit = graph.load(nodes, edges, keys={odd: odd}, message="all")
+
+    assert (commit.read, commit.commit) == (7, graph.commits()[0].commit)
+    assert not graph.load(nodes, edges, keys={odd: odd}).counts
+    assert graph.query(PEOPLE).rows == [({"id": 1, "age": 30, "name": "Ada"},), ({"id": 2},)]
+    found = graph.query(
+        "MATCH (a)-[e]->(b) RETURN a.id, type(e), e.from, labels(b) ORDER BY a.id, type(e)"
+    )
+    assert found.rows == [
+        (1, "HAS", 1990, [odd]),
+        (1, "LIVES_IN", None, ["Town"]),
+        (2, "LIVES_IN", None, ["Town"]),
+    ]
+
+
+def test_modes_of_an_open_graph(db: hedgerow.Client) -> None:
+    graph = new(db)
+    twice = {"KNOWS": [{"from": 1, "to": 2}] * 2}
+    graph.load({"Person": [{"id": 1, "a": 1}, {"id": 2, "a": 1}]}, twice, mode="insert")
+
+    preview = graph.load({"Person": [{"id": 3}]}, preview=True)
+    graph.load({"Person": [{"id": 1, "b": 2}]}, mode="replace")
+
+    assert (preview.preview, [each.op for each in preview.diff]) == (True, ["insert"])
+    assert graph.query(PEOPLE).rows == [({"id": 1, "b": 2},), ({"id": 2, "a": 1},)]
+    assert graph.query("MATCH ()-[e:KNOWS]->() RETURN count(e)").scalar() == 2
+    one, edge = {"Person": [{"id": 1}]}, [{"from": 1, "to": 9}]
+    refused: list[tuple[Any, Any, dict[str, Any], str]] = [
+        (one, {}, {"mode": "insert"}, "Person with id 1 exists already; nothing was written"),
+        (one, {}, {"mode": "sync"}, "has no mode 'sync'"),
+        (one, {}, {"keys": {"Persn": "id"}}, "no label of the load"),
+        (one, {"R": edge}, {}, "There is no Person with id 9"),
+        (one, twice, {}, "2 rows of KNOWS have the ends"),
+        ({"Person": [{"id": 4}, {"id": 4}]}, {}, {}, "2 rows of Person have the id 4"),
+        ({"Person": [{"id": 4}, {"id": None}]}, {}, {}, "Row 2 of Person has no id"),
+        ({"Log": [{"text": "a"}]}, {"R": edge}, {}, "need a key of Log"),
+        (one | {"Town": []}, {"R": edge}, {}, "name them like 'Person:R:Town'"),
+    ]
+    head = graph.commits()[0].commit
+    for nodes, edges, options, message in refused:
+        with pytest.raises(hedgerow.HedgerowError, match=message):
+            graph.load(nodes, edges, **options)
+    assert [(each.name, each.commit) for each in graph.branches()] == [("main", head)]
+
+
+def test_open_load_of_several_requests_is_one_commit(db: hedgerow.Client) -> None:
+    graph = new(db)
+    nodes = {"Person": pandas.DataFrame({"id": range(400), "text": "t" * 10_000})}
+    before = len(graph.commits())
+
+    with pytest.raises(hedgerow.InvalidDataError):
+        graph.load(nodes, {"R": [{"from": 0, "to": -1}]})
+    first, again = (graph.load(nodes, mode="merge", key="once") for _ in range(2))
+
+    assert (first.read, again.commit, again.replayed) == (400, first.commit, True)
+    assert (len(graph.commits()), len(graph.branches())) == (before + 1, 1)
+
+
+def test_no_message_names_the_stored_types(db: hedgerow.Client) -> None:
+    change = {"ops": [{"type": "Person", "data": {}}]}
+
+    with pytest.raises(hedgerow.InvalidDataError, match="the graph is open") as caught:
+        db.request("POST", f"/v1/graphs/{new(db).name}/mutate", change)
+
+    assert "RetiredId" not in str(caught.value)
+
+
+@pytest.mark.parametrize(
+    "schema",
+    ["node P { id: I64 @key a: I64? b: I64? } edge R: P -> P { w: I64? }", None],
+    ids=["typed", "open"],
+)
+def test_graphs_of_networkx_can_share_nodes(db: hedgerow.Client, schema: str | None) -> None:
+    graph = new(db, schema)
+    first, second = networkx.DiGraph([(1, 2)]), networkx.DiGraph([(1, 2, {"w": 5}), (2, 3)])
+    first.nodes[2]["a"] = second.nodes[2]["b"] = 1
+    graph.query("CREATE (:P {id: 3})")
+
+    for each in (first, second):
+        graph.load_networkx(each, label="P", type="R")
+
+    nodes = graph.query("MATCH (p) RETURN p.id, p.a, p.b ORDER BY p.id")
+    assert nodes.rows == [(1, None, None), (2, 1, 1), (3, None, None)]
+    edges = graph.query("MATCH (a)-[e]->(b) RETURN a.id, b.id, e.w ORDER BY a.id")
+    assert edges.rows == [(1, 2, 5), (2, 3, None)]
+
+
+def test_parameter_that_is_too_large_names_the_load(shop: Graph) -> None:
+    with pytest.raises(hedgerow.HedgerowError, match=r"graph\.load"):
+        shop.query("RETURN size($rows)", {"rows": ["x" * 2**20] * 17})
+
+
+def test_printed_result_shows_its_warnings(db: hedgerow.Client) -> None:
+    graph = new(db)
+    graph.query("CREATE (:Person)")
+
+    result = graph.query("MATCH (p:Persn) RETURN p")
+
+    assert "\nwarning: 1:" in str(result)
+    assert "Persn" in result._repr_html_()
+
+
+def test_sigterm_deletes_the_branch_and_ends_the_process(node: Node, shop: Graph) -> None:
+    code = f"""
+import hedgerow, signal
+with hedgerow.connect(data={str(node.data)!r}).graph({shop.name!r}).branch("tea"):
+    signal.raise_signal(signal.SIGTERM)
+"""
+    ended = subprocess.run([sys.executable, "-c", code], env=os.environ, check=False)
+
+    assert ended.returncode == -signal.SIGTERM
+    with shop.branch("tea"), pytest.raises(hedgerow.ConflictError, match="delete_branch"):
+        shop.branch("tea").__enter__()
+    assert signal.getsignal(signal.SIGTERM) == signal.SIG_DFL

@@ -1,0 +1,179 @@
+package dev.hedgerow.files.text;
+
+import dev.hedgerow.files.BatchSource;
+import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.RawVector;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.kernel.PackedColumn;
+import dev.hedgerow.kernel.Violation;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the batches of {@link JsonLines#ofColumns}. A place has the number of a row, not of a line.
+ */
+public final class ColumnLinesSource extends BatchSource {
+    private static final Set<String> NODE_FIELDS = Set.of("type", "rows", "columns");
+    private static final Set<String> EDGE_FIELDS = Set.of("edge", "rows", "columns", "from", "to");
+
+    private static final int NANOS_PER_MICRO = 1_000;
+
+    private final Input input;
+    private final Lines lines;
+    private long count;
+    private boolean isBroken;
+
+    public ColumnLinesSource(Input input) {
+        this.input = input;
+        this.lines = new Lines(input, JsonLines.MAX_LINE_BYTES);
+    }
+
+    @Override
+    public Optional<Part> nextPart() {
+        var place = new SourceLocation(input.name(), count + 1);
+        try {
+            return isBroken || !lines.next()
+                    ? Optional.empty()
+                    : Optional.of(batch(members(place)));
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            isBroken = true;
+            String problem = e instanceof IOException ? "it is not UTF-8" : e.getMessage();
+            return Optional.of(
+                    new Row.BadRow(
+                            place,
+                            new Violation(
+                                    place.toString(),
+                                    "the batch that begins here cannot be read: " + problem)));
+        } catch (IOException e) {
+            throw Input.failed(input.name(), e);
+        }
+    }
+
+    private Map<String, @Nullable Object> members(SourceLocation place)
+            throws CharacterCodingException {
+        if (lines.tooLong()) {
+            throw new IllegalArgumentException(
+                    "it is longer than %d bytes".formatted(JsonLines.MAX_LINE_BYTES));
+        }
+        var text =
+                StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(ByteBuffer.wrap(lines.bytes(), 0, lines.length()));
+        return switch (JsonTreeParser.parse(place, text.toString(), false)) {
+            case JsonTreeParser.Parsed parsed -> parsed.members();
+            case JsonTreeParser.Refused(Violation violation) ->
+                    throw new IllegalArgumentException(violation.problem());
+        };
+    }
+
+    private RowBatch batch(Map<String, @Nullable Object> json) {
+        boolean isOfEdges = json.containsKey("edge");
+        if (!json.keySet().equals(isOfEdges ? EDGE_FIELDS : NODE_FIELDS)
+                || !(json.get(isOfEdges ? "edge" : "type") instanceof String type)
+                || !(json.get("columns") instanceof Map<?, ?> columns)) {
+            throw new IllegalArgumentException(
+                    "expected rows and columns, with type, or with edge, from and to");
+        }
+        if (!(json.get("rows") instanceof Long size) || size < 1 || size > RowBatch.ROWS) {
+            throw new IllegalArgumentException("'rows' is 1 to " + RowBatch.ROWS);
+        }
+        int rows = size.intValue();
+        var values = new LinkedHashMap<String, RawVector>();
+        columns.forEach((name, column) ->
+                values.put(String.valueOf(name), vector(String.valueOf(name), column, rows)));
+        long[] numbers = LongStream.rangeClosed(count + 1, count + rows).toArray();
+        count += rows;
+        return new RowBatch(
+                input.name(),
+                numbers,
+                type,
+                values,
+                Optional.empty(),
+                isOfEdges ? end("from", json.get("from"), rows) : List.of(),
+                isOfEdges ? end("to", json.get("to"), rows) : List.of());
+    }
+
+    private static List<RawVector> end(String name, @Nullable Object json, int rows) {
+        if (!(json instanceof List<?> key) || key.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'%s' is a list with a column for each part of the key".formatted(name));
+        }
+        return key.stream().map(column -> vector(name, column, rows)).toList();
+    }
+
+    private static RawVector vector(String name, @Nullable Object json, int rows) {
+        var vector = RawVector.withRoom(name, rows, 0);
+        if (json instanceof List<?> values && values.size() == rows) {
+            values.forEach(vector::add);
+        } else if (json instanceof Map<?, ?> members) {
+            var packed = PackedColumn.parse(members, rows);
+            for (int row = 0; row < rows; row++) {
+                add(packed, row, vector);
+            }
+        } else {
+            throw new IllegalArgumentException(
+                    "the column '%.100s' does not have %d values".formatted(name, rows));
+        }
+        return vector;
+    }
+
+    private static void add(PackedColumn packed, int row, RawVector vector) {
+        if (packed.isNull(row)) {
+            vector.addNull();
+        } else if (packed.type() == PackedColumn.Type.INTEGER) {
+            vector.addInteger(packed.number(row));
+        } else if (packed.type() == PackedColumn.Type.FLOAT) {
+            vector.addReal(Double.longBitsToDouble(packed.number(row)));
+        } else if (packed.type() == PackedColumn.Type.DATE) {
+            vector.addDate(packed.number(row));
+        } else if (packed.type() == PackedColumn.Type.MICROS && packed.hasZone()) {
+            vector.addInstant(packed.number(row));
+        } else if (packed.hasZone() && packed.number(row) % NANOS_PER_MICRO == 0) {
+            vector.addInstant(packed.number(row) / NANOS_PER_MICRO);
+        } else if (packed.value(row) instanceof ZonedDateTime time) {
+            vector.add(time.toInstant().toString());
+        } else if (packed.value(row) instanceof LocalDateTime time) {
+            vector.add(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time));
+        }
+    }
+
+    @Override
+    public String name() {
+        return input.name();
+    }
+
+    @Override
+    public long bytesRead() {
+        return input.bytesRead();
+    }
+
+    @Override
+    public OptionalLong bytesTotal() {
+        return input.bytesTotal();
+    }
+
+    @Override
+    public boolean isBroken() {
+        return isBroken;
+    }
+
+    @Override
+    public void close() {
+        input.close();
+    }
+}
