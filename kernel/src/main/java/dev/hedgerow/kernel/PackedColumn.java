@@ -65,19 +65,49 @@ public final class PackedColumn {
             first = values[row];
         }
         try {
-            if (first instanceof Long) {
-                return pack(values, Type.INTEGER, first);
-            } else if (first instanceof Double) {
-                return pack(values, Type.FLOAT, first);
+            if (first instanceof Long || first instanceof Double) {
+                return numbers(values, first instanceof Long);
             } else if (first instanceof LocalDate) {
-                return pack(values, Type.DATE, first);
+                return times(values, Type.DATE, first);
             } else if (first instanceof ZonedDateTime || first instanceof LocalDateTime) {
-                return pack(values, hasNanos(values) ? Type.NANOS : Type.MICROS, first);
+                return times(values, hasNanos(values) ? Type.NANOS : Type.MICROS, first);
             }
             return Optional.empty();
         } catch (ArithmeticException _) {
             return Optional.empty();
         }
+    }
+
+    /** One loop without calls, because a large result is often the first one of its process. */
+    private static Optional<PackedColumn> numbers(@Nullable Object[] values, boolean isInteger) {
+        var numbers = new long[values.length];
+        boolean hasNull = false;
+        for (int row = 0; row < values.length; row++) {
+            Object value = values[row];
+            if (isInteger && value instanceof Long number) {
+                numbers[row] = number;
+            } else if (!isInteger && value instanceof Double number) {
+                numbers[row] = Double.doubleToRawLongBits(number);
+            } else if (value == null) {
+                hasNull = true;
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(
+                new PackedColumn(
+                        isInteger ? Type.INTEGER : Type.FLOAT,
+                        null,
+                        numbers,
+                        hasNull ? nulls(values) : null));
+    }
+
+    private static byte[] nulls(@Nullable Object[] values) {
+        var nulls = new byte[values.length];
+        for (int row = 0; row < values.length; row++) {
+            nulls[row] = (byte) (values[row] == null ? 1 : 0);
+        }
+        return nulls;
     }
 
     private static boolean hasNanos(@Nullable Object[] values) {
@@ -91,30 +121,29 @@ public final class PackedColumn {
         return false;
     }
 
-    private static Optional<PackedColumn> pack(@Nullable Object[] values, Type type, Object first) {
+    private static Optional<PackedColumn> times(
+            @Nullable Object[] values, Type type, Object first) {
         ZoneId zone = zone(first);
         var numbers = new long[values.length];
-        byte[] nulls = null;
+        boolean hasNull = false;
         for (int row = 0; row < values.length; row++) {
             Object value = values[row];
             if (value == null) {
-                nulls = nulls == null ? new byte[values.length] : nulls;
-                nulls[row] = 1;
+                hasNull = true;
             } else if (first.getClass().isInstance(value)
-                    && isCommon(value)
+                    && isCommon((Temporal) value)
                     && Objects.equals(zone, zone(value))) {
                 numbers[row] = number(value, type);
             } else {
                 return Optional.empty();
             }
         }
-        return Optional.of(new PackedColumn(type, zone, numbers, nulls));
+        return Optional.of(new PackedColumn(type, zone, numbers, hasNull ? nulls(values) : null));
     }
 
     /** Whether every client has a value for it, in any zone. Python's years end with 9999. */
-    private static boolean isCommon(Object value) {
-        return !(value instanceof Temporal time)
-                || (time.get(ChronoField.YEAR) > 1 && time.get(ChronoField.YEAR) < LAST_YEAR);
+    private static boolean isCommon(Temporal time) {
+        return time.get(ChronoField.YEAR) > 1 && time.get(ChronoField.YEAR) < LAST_YEAR;
     }
 
     private static @Nullable ZoneId zone(Object value) {
@@ -122,11 +151,7 @@ public final class PackedColumn {
     }
 
     private static long number(Object value, Type type) {
-        if (value instanceof Long number) {
-            return number;
-        } else if (value instanceof Double number) {
-            return Double.doubleToRawLongBits(number);
-        } else if (value instanceof LocalDate date) {
+        if (value instanceof LocalDate date) {
             return date.toEpochDay();
         }
         Instant time =

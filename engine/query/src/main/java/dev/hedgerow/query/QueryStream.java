@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class QueryStream {
     private static final int PAGE_ROWS = 1_000;
     private static final long PAGE_BYTES = 256 << 10;
+    private static final int SMALL_PAGES = 16;
+    private static final int LARGE_FACTOR = 4;
 
     private final GraphVersion version;
     private final List<String> columns;
@@ -50,8 +52,10 @@ public final class QueryStream {
             return bytes;
         }
 
-        boolean isFull() {
-            return rows.size() >= PAGE_ROWS || bytes >= PAGE_BYTES;
+        /** Pages of a long result are larger, since each costs a check of access and a flush. */
+        boolean isFull(int pagesBefore) {
+            int factor = pagesBefore < SMALL_PAGES ? 1 : LARGE_FACTOR;
+            return rows.size() >= factor * PAGE_ROWS || bytes >= factor * PAGE_BYTES;
         }
     }
 

@@ -15,6 +15,7 @@ final class StreamedRows implements RowSink {
     private final Consumer<QueryStream.Page> sink;
     private QueryStream.Page page = new QueryStream.Page();
     private long count;
+    private int pages;
     private boolean truncated;
 
     /**
@@ -34,7 +35,7 @@ final class StreamedRows implements RowSink {
         }
         count++;
         page.add(values);
-        if (page.isFull()) {
+        if (page.isFull(pages)) {
             send();
         }
         return true;
@@ -42,6 +43,7 @@ final class StreamedRows implements RowSink {
 
     /** Sends the rows since the last page. */
     void send() {
+        pages++;
         QueryStream.Page full = page;
         page = new QueryStream.Page();
         // The rows stay in memory until the client has read them.

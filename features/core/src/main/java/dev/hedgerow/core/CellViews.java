@@ -98,27 +98,35 @@ public final class CellViews {
         }
         for (int first = 0; first < rows.size(); first += BATCH_ROWS) {
             var batch = rows.subList(first, Math.min(rows.size(), first + BATCH_ROWS));
+            @Nullable Object[][] values = new Object[batch.getFirst().size()][batch.size()];
+            for (int row = 0; row < batch.size(); row++) {
+                transpose(batch.get(row), row, values);
+            }
             var columns = new ArrayList<Object>();
-            for (int i = 0; i < batch.getFirst().size(); i++) {
-                columns.add(column(batch, i));
+            for (@Nullable Object[] column : values) {
+                columns.add(column(column));
             }
             lines.line(Map.of("rows", batch.size(), "columns", columns));
         }
     }
 
-    private Object column(List<List<@Nullable Object>> rows, int column) {
-        @Nullable Object[] values = new Object[rows.size()];
-        boolean isText = true;
-        for (int row = 0; row < values.length; row++) {
-            values[row] = rows.get(row).get(column);
-            isText &= values[row] == null || values[row] instanceof String;
+    private static void transpose(
+            List<@Nullable Object> cells, int row, @Nullable Object[][] columns) {
+        for (int i = 0; i < columns.length; i++) {
+            columns[i][row] = cells.get(i);
         }
-        // An array of strings is written without a lookup of the serializer for each.
-        return isText
-                ? Arrays.copyOf(values, values.length, String[].class)
-                : PackedColumn.of(values)
+    }
+
+    private Object column(@Nullable Object[] values) {
+        for (Object value : values) {
+            if (value != null && !(value instanceof String)) {
+                return PackedColumn.of(values)
                         .<Object>map(PackedColumn::json)
                         .orElseGet(() -> cells(Arrays.asList(values)));
+            }
+        }
+        // An array of strings is written without a lookup of the serializer for each.
+        return Arrays.copyOf(values, values.length, String[].class);
     }
 
     public List<@Nullable Object> row(List<@Nullable Object> row) {
