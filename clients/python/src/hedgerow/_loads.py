@@ -13,6 +13,7 @@ from collections import Counter, defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from typing import IO, TYPE_CHECKING, Any, TypeAlias
 
 from . import _networkx
@@ -23,8 +24,9 @@ from ._tables import records, tables, take_ends, whole, write_load
 from ._transport import Call
 from .draft import unwinding
 from .errors import HedgerowError, InvalidDataError, InvalidRequestError
-from .models import Commit
+from .models import Commit, Progress
 from .operation import await_written
+from .progress import ProgressBar
 from .result import Result
 from .values import encode
 
@@ -160,8 +162,10 @@ class Load:
             done = self._execute(statements[0], self.at, self.key)
             return Commit(self.at, done.commit, done.counts, replayed=done.replayed, read=read)
         with self._draft() as (branch, base):
-            for statement in statements:
-                self._execute(statement, branch)
+            with ProgressBar(f"load {self.graph.name}", self.progress) as bar:
+                for done, statement in enumerate(statements, 1):
+                    self._execute(statement, branch)
+                    bar.update(Progress(done, len(statements), "parts"))
             if not self.preview:
                 return replace(self._merge(branch), read=read)
             diff = self.graph.diff(base, branch, limit=1000)
@@ -182,7 +186,7 @@ class Load:
         """A branch and its first commit. A repeated load has the same name, as its key demands."""
         name = f"draft/load-{hashlib.sha256(self.key.encode()).hexdigest()[:12]}"
         with unwinding():
-            base = self.graph.create_branch(name, self.at).commit
+            base = self.graph.create_branch(name, self.at, ttl=timedelta(days=1)).commit
             try:
                 yield name, base
             finally:

@@ -1269,6 +1269,8 @@ export interface LoadForm {
     edge?: string[];
     /** The names of JSONL files */
     rows?: string[];
+    /** The names of files whose lines are batches of up to 4,096 rows: {@code {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key. */
+    columns?: string[];
     file: string[];
 }
 

@@ -365,7 +365,7 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values. `packed` does too, and streams rows as batches of columns.", schema: {type: string, enum: [plain, typed, packed], default: plain}}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SearchRequest"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SearchResult"}}}}
@@ -464,11 +464,11 @@ paths:
     post:
       tags: [Query]
       operationId: query
-      description: "Executes a Cypher query. A reading query sees one commit of the graph. A query that changes the graph needs the right to write: it begins at the newest commit of the branch `at`, and its changes are one commit.\n\nWith `Accept: application/x-ndjson` the lines are {@code {\"header\": {…}}}, one array for each row, and {@code {\"summary\": {…}}}. A reading query then sends its rows while it runs: there is no limit unless `maxRows` is set, and the default of `timeoutMs` is its maximum. After an error the last line is {@code {\"problem\": {…}}}.\n\nA node is `{\"type\", \"key\", \"id\", \"properties\"}`, an edge `{\"type\", \"from\", \"to\", \"properties\"}` with the keys of the nodes at its ends, a path `{\"nodes\": […], \"edges\": […]}`. A point is a list of its SRID and coordinates.\n\nWith `values=typed`, each value that JSON does not have is an object that names its type, also inside lists, maps and nodes: `{\"$date\": \"2026-01-31\"}`. The other types are `$datetime`, `$localdatetime`, `$time`, `$localtime`, `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$point`, `$node`, `$edge` and `$path`. A map whose only name begins with `$` is inside `{\"$map\": …}`. Parameters have the same form, without bytes, nodes, edges and paths."
+      description: "Executes a Cypher query. A reading query sees one commit of the graph. A query that changes the graph needs the right to write: it begins at the newest commit of the branch `at`, and its changes are one commit.\n\nWith `Accept: application/x-ndjson` the lines are {@code {\"header\": {…}}}, one array for each row, and {@code {\"summary\": {…}}}. A reading query then sends its rows while it runs: there is no limit unless `maxRows` is set, and the default of `timeoutMs` is its maximum. After an error the last line is {@code {\"problem\": {…}}}.\n\nA node is `{\"type\", \"key\", \"id\", \"properties\"}`, an edge `{\"type\", \"from\", \"to\", \"properties\"}` with the keys of the nodes at its ends, a path `{\"nodes\": […], \"edges\": […]}`. A point is a list of its SRID and coordinates.\n\nWith `values=typed`, each value that JSON does not have is an object that names its type, also inside lists, maps and nodes: `{\"$date\": \"2026-01-31\"}`. The other types are `$datetime`, `$localdatetime`, `$time`, `$localtime`, `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$point`, `$node`, `$edge` and `$path`. A map whose only name begins with `$` is inside `{\"$map\": …}`. Parameters have the same form, without nodes, edges and paths. {@code {\"$rows\": {\"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}} is a list of maps.\n\n`values=packed` is `typed`, and a stream has batches in place of rows: `{\"rows\": 2, \"columns\": […]}`. A column is a list of values, or `{\"type\", \"data\", \"nulls\", \"zone\"}`. `data` is the base64 of eight little-endian bytes for each row, of the type `integer`, `float`, or since 1970 `date`, `micros` or `nanos`. `nulls` has a byte for each row, 1 for null. Times without a `zone` are local."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values. `packed` does too, and streams rows as batches of columns.", schema: {type: string, enum: [plain, typed, packed], default: plain}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Query"}}}}
       responses:
@@ -563,7 +563,7 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values. `packed` does too, and streams rows as batches of columns.", schema: {type: string, enum: [plain, typed, packed], default: plain}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RunGraphQuery"}}}}
       responses:
@@ -577,7 +577,7 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values. `packed` does too, and streams rows as batches of columns.", schema: {type: string, enum: [plain, typed, packed], default: plain}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RunGq"}}}}
       responses:
@@ -3367,6 +3367,7 @@ components:
         node: {type: array, items: {type: string}, description: "Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file."}
         edge: {type: array, items: {type: string}, description: "Such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
         rows: {type: array, items: {type: string}, description: "The names of JSONL files"}
+        columns: {type: array, items: {type: string}, description: "The names of files whose lines are batches of up to 4,096 rows: {@code {\"type\": \"Item\", \"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key."}
         file: {type: array, items: {type: string, contentMediaType: "application/octet-stream"}}
       additionalProperties: false
     LoadImport:
