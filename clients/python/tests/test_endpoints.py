@@ -61,7 +61,7 @@ def methods() -> Iterator[set[str]]:
     sources = ROOT / "clients/python/src/hedgerow"
     # the transport has the functions that page through lists and download files
     shared = functions(ast.parse((sources / "_transport.py").read_text(encoding="utf-8")).body)
-    for file in sources.glob("[a-z]*.py"):
+    for file in (*sources.glob("[a-z]*.py"), sources / "_loads.py"):
         module = ast.parse(file.read_text(encoding="utf-8"))
         classes = [each for each in module.body if isinstance(each, ast.ClassDef)]
         for own in (functions(each.body) for each in (module, *classes)):

@@ -27,8 +27,8 @@ TYPED = """node T {
     l: [I64]?  price: Decimal(9,2)?
 }"""
 NOON = datetime(2026, 1, 31, 12, 0, 0, 123456)
-#: With 1,500 times these rows, a column has several batches, and one of them has only nulls.
-COPIES = pytest.mark.parametrize("copies", [1, 1500])
+#: With 1,000 copies, a column has several batches, and the first has only nulls.
+COPIES = pytest.mark.parametrize("copies", [1, 1000])
 KINDS = pytest.mark.parametrize("schema", [TYPED, None], ids=["typed", "open"])
 
 
@@ -37,7 +37,7 @@ def columns(copies: int, schema: str | None) -> dict[str, list[Any]]:
         "n": (2**63 - 1, -(2**62) - 1),
         "x": (0.1, -1e300),
         "ok": (True, False),
-        "s": ('é😀"\n', ""),
+        "s": ('é😀"\\\n', ""),
         "day": (date(1969, 12, 31), date(2024, 2, 29)),
         "at": (NOON, datetime(1901, 7, 1)),
         "b": (b"\0\xff", b""),

@@ -19,13 +19,14 @@ from ._address import find
 from ._frames import Frame
 from ._json import build
 from ._login import at_provider, current_token, login_file, save
+from ._schemas import schema_text
 from ._tables import write_records
 from ._transport import Call, Transport, new_key, pages, path
 from .access import Access
 from .automation import Task, Webhooks, _body
 from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 from .fleet import Fleet
-from .graph import Graph, schema_text, view
+from .graph import Graph, view
 from .models import ArchivedBackup, ArchiveStatus, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 from .sources import Sources

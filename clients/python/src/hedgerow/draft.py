@@ -6,9 +6,12 @@ import os
 import signal
 import threading
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
+
+from ._transport import new_key
+from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 
 if TYPE_CHECKING:
     from ._frames import Frame
@@ -86,3 +89,40 @@ class Draft:
     def diff(self, *, limit: int = 100) -> Diff:
         """What the branch has changed so far."""
         return self.graph.diff(self.base, self.name, limit=limit)
+
+
+def drafted(
+    graph: Graph, name: str | None, of: str, then: str, message: str | None
+) -> Iterator[Draft]:
+    """The life of the branch of :meth:`Graph.branch`."""
+    if then not in ("merge", "review", "keep") or (then == "keep" and message):
+        raise InvalidRequestError(
+            f"then={then!r} is not possible here",
+            code="invalid_request",
+            fix="use 'merge' or 'review', or 'keep' without a message",
+        )
+    with unwinding():
+        try:
+            created = graph.create_branch(name or f"draft/{new_key()[:12]}", of)
+        except ConflictError as error:
+            error.fix = f"leave the name out, or call delete_branch({name!r}) if it was left over"
+            raise
+        draft = Draft(graph, created.name, created.commit)
+        try:
+            yield draft
+        except BaseException:
+            with suppress(HedgerowError):
+                graph.delete_branch(draft.name)
+            raise
+    if then == "merge":
+        try:
+            draft.merged = graph.merge(draft.name, of, message=message)
+        except HedgerowError as error:
+            error.fix = (
+                f"the branch {draft.name!r} was kept: merge it with resolutions, or delete it"
+            )
+            raise
+        with suppress(NotFoundError):  # a rule of the graph can have deleted it
+            graph.delete_branch(draft.name)
+    elif then == "review":
+        draft.review = graph.reviews.open(draft.name, of, message=message or "")

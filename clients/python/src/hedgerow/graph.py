@@ -6,17 +6,17 @@ import os
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import date, datetime, timedelta
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
 from . import _loads
 from ._frames import Frame
 from ._http import Response
 from ._json import build
+from ._schemas import schema_text
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
-from .draft import Draft, unwinding
-from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
+from .draft import Draft, drafted
+from .errors import HedgerowError, InvalidRequestError
 from .models import (
     Branch,
     Commit,
@@ -382,39 +382,7 @@ class Graph:
             MergeConflictError: ``of`` has changed the same properties. After any failure of the
                 merge, the branch stays for :meth:`merge`.
         """
-        if then not in ("merge", "review", "keep") or (then == "keep" and message):
-            raise InvalidRequestError(
-                f"then={then!r} is not possible here",
-                code="invalid_request",
-                fix="use 'merge' or 'review', or 'keep' without a message",
-            )
-        with unwinding():
-            try:
-                created = self.create_branch(name or f"draft/{new_key()[:12]}", of)
-            except ConflictError as error:
-                error.fix = (
-                    f"leave the name out, or call delete_branch({name!r}) if it was left over"
-                )
-                raise
-            draft = Draft(self, created.name, created.commit)
-            try:
-                yield draft
-            except BaseException:
-                with suppress(HedgerowError):
-                    self.delete_branch(draft.name)
-                raise
-        if then == "merge":
-            try:
-                draft.merged = self.merge(draft.name, of, message=message)
-            except HedgerowError as error:
-                error.fix = (
-                    f"the branch {draft.name!r} was kept: merge it with resolutions, or delete it"
-                )
-                raise
-            with suppress(NotFoundError):  # a rule of the graph can have deleted it
-                self.delete_branch(draft.name)
-        elif then == "review":
-            draft.review = self.reviews.open(draft.name, of, message=message or "")
+        yield from drafted(self, name, of, then, message)
 
     def branches(self) -> list[Branch]:
         """The branches, ordered by name."""
@@ -831,18 +799,3 @@ def view(at: View) -> str:
             )
         return at.isoformat()
     return at.isoformat() if isinstance(at, date) else at
-
-
-def schema_text(schema: str | os.PathLike[str]) -> dict[str, str]:
-    """The text of a schema, with the name of its file."""
-    if isinstance(schema, str) and (
-        "\n" in schema or "{" in schema or schema.strip() in ("", "typed")
-    ):
-        return {"schema": schema}
-    file = Path(schema)
-    try:
-        return {"schema": file.read_text("utf-8"), "file": file.name}
-    except OSError as error:
-        raise InvalidRequestError(
-            f"The schema {file} cannot be read: {error.strerror}", code="input_output"
-        ) from error
