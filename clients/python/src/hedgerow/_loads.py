@@ -21,7 +21,7 @@ from ._columns import Table, length, rows_json, values
 from ._frames import Frame
 from ._json import build
 from ._tables import records, tables, take_ends, whole, write_load
-from ._transport import Call
+from ._transport import Call, path
 from .draft import unwinding
 from .errors import HedgerowError, InvalidDataError, InvalidRequestError
 from .models import Commit, Progress
@@ -122,7 +122,8 @@ class Load:
                     files.append((name, file))
             if not files:
                 raise _invalid("The load has no rows", "pass nodes or edges")
-            call = Call("POST", self.graph._path("load"), fields=fields, files=files, key=self.key)
+            address = path("graphs", self.graph.name, "load")
+            call = Call("POST", address, fields=fields, files=files, key=self.key)
             title = f"load {self.graph.name}"
             return build(Commit, await_written(call, self.graph._transport, title, self.progress))
 
@@ -163,9 +164,9 @@ class Load:
             return Commit(self.at, done.commit, done.counts, replayed=done.replayed, read=read)
         with self._draft() as (branch, base):
             with ProgressBar(f"load {self.graph.name}", self.progress) as bar:
-                for done, statement in enumerate(statements, 1):
+                for number, statement in enumerate(statements, 1):
                     self._execute(statement, branch)
-                    bar.update(Progress(done, len(statements), "parts"))
+                    bar.update(Progress(number, len(statements), "parts"))
             if not self.preview:
                 return replace(self._merge(branch), read=read)
             diff = self.graph.diff(base, branch, limit=1000)

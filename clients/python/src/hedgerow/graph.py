@@ -337,8 +337,7 @@ class Graph:
         """Writes a graph of NetworkX as one commit. Attributes become properties.
 
         An undirected edge is written once. A node that exists gets the attributes and keeps its
-        other properties, as in ``networkx.compose``. So does an edge, unless it has a type with
-        generated ids.
+        other properties. So does an edge, unless its type has generated ids.
 
         Args:
             graph: Of any of the four classes.

@@ -6,6 +6,7 @@ import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, lru_cache
+from operator import itemgetter
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, overload
 
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
     import pyarrow
 
 _SHOWN = 20
+_NAME = itemgetter("name")
 
 
 class Row(tuple[Any, ...]):
@@ -102,7 +104,7 @@ class Result(Sequence[Row]):
     ) -> None:
         self.columns = columns
         self._data: list[Column] = (
-            [list(each) for each in zip(*rows, strict=True)] if rows else [[] for _ in columns]
+            [list(each) for each in zip(*rows, strict=True)] if rows else [[]] * len(columns)
         )
         self.at = at
         self.commit = commit
@@ -221,7 +223,7 @@ class ResultStream(Iterator[Row]):
         self._key = key
         self._summary: dict[str, Any] | None = None
         header = self._next()["header"]
-        self.columns: tuple[str, ...] = tuple(column["name"] for column in header["columns"])
+        self.columns: tuple[str, ...] = tuple(map(_NAME, header["columns"]))
         self.at: str = header["at"]
         self.commit: str = header["commit"]
         self._row = row_type(self.columns)
@@ -303,7 +305,9 @@ class ResultStream(Iterator[Row]):
             milliseconds=summary.get("statistics", {}).get("totalMs", 0),
             warnings=summary.get("warnings", ()),
         )
-        if batches:
+        if len(batches) == 1:
+            result._data = batches[0]
+        elif batches:
             result._data = list(map(joined, zip(*batches, strict=True)))
         return result
 

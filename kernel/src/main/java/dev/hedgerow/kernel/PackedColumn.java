@@ -211,8 +211,8 @@ public final class PackedColumn {
             var column =
                     new PackedColumn(
                             type,
-                            json.get("zone") instanceof Object zone
-                                    ? ZoneId.of(zone.toString())
+                            json.containsKey("zone")
+                                    ? ZoneId.of(String.valueOf(json.get("zone")))
                                     : null,
                             numbers,
                             json.containsKey("nulls") ? bytes(json, "nulls", rows) : null);
