@@ -2,9 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+import os
+import signal
+import threading
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, TypeVar
+
+from ._transport import new_key
+from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 
 if TYPE_CHECKING:
     from ._frames import Frame
@@ -14,6 +21,33 @@ if TYPE_CHECKING:
     from .transaction import Transaction
 
 T = TypeVar("T")
+
+
+@contextmanager
+def unwinding() -> Iterator[None]:
+    """Lets SIGTERM unwind the block before it ends the process, unless the program handles it."""
+    is_main = threading.current_thread() is threading.main_thread()
+    if not is_main or signal.getsignal(signal.SIGTERM) != signal.SIG_DFL:
+        yield
+        return
+    process, is_terminated = os.getpid(), False
+
+    def unwind(number: int, _: object) -> None:
+        nonlocal is_terminated
+        is_terminated = True
+        signal.signal(number, signal.SIG_DFL)
+        if os.getpid() != process:  # a forked child must leave the block to its parent
+            signal.raise_signal(number)
+        raise SystemExit(128 + number)
+
+    signal.signal(signal.SIGTERM, unwind)
+    try:
+        yield
+    finally:
+        if is_terminated:
+            signal.raise_signal(signal.SIGTERM)
+        elif signal.getsignal(signal.SIGTERM) is unwind:
+            signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
 @dataclass
@@ -59,11 +93,49 @@ class Draft:
         nodes: Mapping[str, Frame] | None = None,
         edges: Mapping[str, Frame] | None = None,
         *,
+        keys: Mapping[str, str] | None = None,
         message: str | None = None,
     ) -> Commit:
         """:meth:`Graph.load` on this branch."""
-        return self.graph.load(nodes, edges, at=self.name, message=message)
+        return self.graph.load(nodes, edges, at=self.name, keys=keys, message=message)
 
     def diff(self, *, limit: int = 100) -> Diff:
         """What the branch has changed so far."""
         return self.graph.diff(self.base, self.name, limit=limit)
+
+
+def drafted(
+    graph: Graph, name: str | None, of: str, then: str, message: str | None
+) -> Iterator[Draft]:
+    """The life of the branch of :meth:`Graph.branch`."""
+    if then not in ("merge", "review", "keep") or (then == "keep" and message):
+        raise InvalidRequestError(
+            f"then={then!r} is not possible here",
+            code="invalid_request",
+            fix="use 'merge' or 'review', or 'keep' without a message",
+        )
+    with unwinding():
+        try:
+            created = graph.create_branch(name or f"draft/{new_key()[:12]}", of)
+        except ConflictError as error:
+            error.fix = f"leave the name out, or call delete_branch({name!r}) if it was left over"
+            raise
+        draft = Draft(graph, created.name, created.commit)
+        try:
+            yield draft
+        except BaseException:
+            with suppress(HedgerowError):
+                graph.delete_branch(draft.name)
+            raise
+    if then == "merge":
+        try:
+            draft.merged = graph.merge(draft.name, of, message=message)
+        except HedgerowError as error:
+            error.fix = (
+                f"the branch {draft.name!r} was kept: merge it with resolutions, or delete it"
+            )
+            raise
+        with suppress(NotFoundError):  # a rule of the graph can have deleted it
+            graph.delete_branch(draft.name)
+    elif then == "review":
+        draft.review = graph.reviews.open(draft.name, of, message=message or "")

@@ -3,21 +3,20 @@
 from __future__ import annotations
 
 import os
-import tempfile
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from datetime import date, datetime, timedelta
-from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
-from . import _networkx
-from ._frames import Frame, write_rows
+from . import _loads
+from ._frames import Frame
 from ._http import Response
 from ._json import build
+from ._schemas import schema_text
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
-from .draft import Draft
-from .errors import HedgerowError, InvalidRequestError, NotFoundError
+from .draft import Draft, drafted
+from .errors import HedgerowError, InvalidRequestError
 from .models import (
     Branch,
     Commit,
@@ -233,6 +232,10 @@ class Graph:
             with suppress(HedgerowError):
                 self._transport.json(Call("DELETE", path("queries", call.body.id)))
             raise
+        except HedgerowError as error:
+            if error.code == "request_too_large":
+                error.fix = "write many rows with graph.load(), or pass the parameter in slices"
+            raise
 
     def stream(
         self,
@@ -312,7 +315,7 @@ class Graph:
         return Call(
             "POST",
             self._path(*route),
-            {"values": "typed"},
+            {"values": "packed"},
             _QueryBody({name: value for name, value in body.items() if value is not None}),
             accept="application/x-ndjson",
             key=key or new_key(),
@@ -325,12 +328,17 @@ class Graph:
         *,
         at: str = "main",
         mode: Literal["merge", "replace", "insert", "sync"] = "merge",
+        keys: Mapping[str, str] | None = None,
         preview: bool = False,
         message: str | None = None,
         progress: bool | None = None,
         key: str | None = None,
     ) -> Commit:
         """Writes frames as one commit, or nothing if one row is invalid.
+
+        In an open graph, the names are labels and relationship types. Edges are named
+        ``Source:TYPE:Target``, or only ``TYPE`` if the load has one label. ``merge`` and
+        ``replace`` find an edge by its ends, and ``insert`` adds parallel ones. It has no ``sync``.
 
         Args:
             nodes: The rows by node type: frames of pandas, Polars or Arrow, or dictionaries. Each
@@ -342,32 +350,15 @@ class Graph:
             mode: ``merge`` inserts and updates, and keeps properties without a column. ``replace``
                 writes whole rows. ``insert`` refuses rows that exist. ``sync`` merges, and deletes
                 the rows that the frame lacks.
+            keys: In an open graph, the property that identifies the nodes of each label. Default:
+                that of its uniqueness constraint, else ``id``. Nodes without one are only added.
             preview: Whether to return the changes and write nothing.
             message: The message of the commit.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
             key: The idempotency key.
         """
-        fields: dict[str, Any] = {"on": at, "mode": mode, "preview": str(preview).lower()}
-        if message:
-            fields["message"] = message
-        with ExitStack() as stack:
-            files: list[tuple[str, IO[bytes]]] = []
-            for kind, tables in (("type", nodes or {}), ("edge", edges or {})):
-                for name, data in tables.items():
-                    file = stack.enter_context(tempfile.SpooledTemporaryFile(1 << 24))
-                    write_rows(kind, name, data, file)
-                    files.append((name, file))
-            if not files:
-                raise InvalidRequestError(
-                    "The load has no rows", code="invalid_request", fix="pass nodes or edges"
-                )
-            fields["rows"] = [name for name, _ in files]
-            call = Call(
-                "POST", self._path("load"), fields=fields, files=files, key=key or new_key()
-            )
-            return build(
-                Commit, await_written(call, self._transport, f"load {self.name}", progress)
-            )
+        load = _loads.Load(self, at, mode, preview, message, progress, key or new_key())
+        return load.frames(nodes or {}, edges or {}, keys or {})
 
     def load_networkx(
         self,
@@ -382,8 +373,8 @@ class Graph:
     ) -> Commit:
         """Writes a graph of NetworkX as one commit. Attributes become properties.
 
-        An undirected edge is written once. It only adds, and fails if a node exists. To write
-        computed values back, pass them to :meth:`query` as a parameter.
+        An undirected edge is written once. A node that exists gets the attributes and keeps its
+        other properties. So does an edge, unless its type has generated ids.
 
         Args:
             graph: Of any of the four classes.
@@ -394,13 +385,8 @@ class Graph:
             message: The message of the commit.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
         """
-        schema = self._get("schema", at=at)
-        if schema.get("open"):
-            rows = _networkx.open_rows(graph, label, type, key)
-        else:
-            names = [each["name"] for each in schema["edges"]]
-            rows = _networkx.typed_rows(graph, label, type, key, names)
-        return self.load(*rows, at=at, mode="insert", message=message, progress=progress)
+        load = _loads.Load(self, at, "merge", False, message, progress, new_key())
+        return load.networkx(graph, label, type, key)
 
     def to_networkx(self, key: str | None = None, *, at: View = "main") -> networkx.MultiDiGraph:
         """All nodes and edges of a view. See :meth:`Result.to_networkx`."""
@@ -416,7 +402,7 @@ class Graph:
         then: Literal["merge", "review", "keep"] = "merge",
         message: str | None = None,
     ) -> Iterator[Draft]:
-        """A new branch for a ``with`` statement. An exception deletes it, and nothing has changed.
+        """A new branch for a ``with`` statement. An exception or SIGTERM deletes it.
 
         Others see none of its writes before the merge, and then all. Its reads are not validated,
         so two branches can both turn 10 into 9: for that, use :meth:`run_transaction`.
@@ -432,32 +418,7 @@ class Graph:
             MergeConflictError: ``of`` has changed the same properties. After any failure of the
                 merge, the branch stays for :meth:`merge`.
         """
-        if then not in ("merge", "review", "keep") or (then == "keep" and message):
-            raise InvalidRequestError(
-                f"then={then!r} is not possible here",
-                code="invalid_request",
-                fix="use 'merge' or 'review', or 'keep' without a message",
-            )
-        created = self.create_branch(name or f"draft/{new_key()[:12]}", of)
-        draft = Draft(self, created.name, created.commit)
-        try:
-            yield draft
-        except BaseException:
-            with suppress(HedgerowError):
-                self.delete_branch(draft.name)
-            raise
-        if then == "merge":
-            try:
-                draft.merged = self.merge(draft.name, of, message=message)
-            except HedgerowError as error:
-                error.fix = (
-                    f"the branch {draft.name!r} was kept: merge it with resolutions, or delete it"
-                )
-                raise
-            with suppress(NotFoundError):  # a rule of the graph can have deleted it
-                self.delete_branch(draft.name)
-        elif then == "review":
-            draft.review = self.reviews.open(draft.name, of, message=message or "")
+        yield from drafted(self, name, of, then, message)
 
     def branches(self) -> list[Branch]:
         """The branches, ordered by name."""
@@ -874,18 +835,3 @@ def view(at: View) -> str:
             )
         return at.isoformat()
     return at.isoformat() if isinstance(at, date) else at
-
-
-def schema_text(schema: str | os.PathLike[str]) -> dict[str, str]:
-    """The text of a schema, with the name of its file."""
-    if isinstance(schema, str) and (
-        "\n" in schema or "{" in schema or schema.strip() in ("", "typed")
-    ):
-        return {"schema": schema}
-    file = Path(schema)
-    try:
-        return {"schema": file.read_text("utf-8"), "file": file.name}
-    except OSError as error:
-        raise InvalidRequestError(
-            f"The schema {file} cannot be read: {error.strerror}", code="input_output"
-        ) from error

@@ -82,7 +82,7 @@ class Transaction:
                 body["parameters"] = encode_parameters(parameters)
             if timeout is not None:
                 body["timeoutMs"] = max(1, round(timeout * 1000))
-            address, form = f"{self._path}/statements", {"values": "typed"}
+            address, form = f"{self._path}/statements", {"values": "packed"}
             call = Call("POST", address, form, body, accept="application/x-ndjson")
             return self._transport.send(call, read)
         except BaseException as error:
