@@ -9,9 +9,11 @@ import gzip
 import hashlib
 import io
 import json
+import os
 import platform
 import re
 import shutil
+import subprocess
 import sys
 import tarfile
 import zipfile
@@ -33,11 +35,12 @@ EC2 = re.compile(r"lib/(hedgerow-ec2|ec2-.*)\.jar")
 NATIVE = re.compile(r".*\.(so|dylib|jnilib)")
 
 MACHINE = f"{platform.system().lower()}-{platform.machine()}"
-#: The tag of the wheels, that of the wheel with ONNX, and the names of the native libraries.
+#: The tag of the wheels, and the names of the native libraries. RocksDB needs GLIBCXX_3.4.22 and
+#: CXXABI_1.3.11, which manylinux promises from 2_27 on. ONNX Runtime needs that glibc.
 PLATFORMS = {
-    "linux-x86_64": ("manylinux_2_17_x86_64", "manylinux_2_27_x86_64", r"linux64|x86_64|amd64|x64"),
-    "linux-aarch64": ("manylinux_2_17_aarch64", "manylinux_2_27_aarch64", r"linux.*aarch.?64"),
-    "darwin-arm64": ("macosx_14_0_arm64", "macosx_14_0_arm64", r"osx|darwin|mac"),
+    "linux-x86_64": ("manylinux_2_27_x86_64", r"linux64|x86_64|amd64|x64"),
+    "linux-aarch64": ("manylinux_2_27_aarch64", r"linux.*aarch.?64"),
+    "darwin-arm64": ("macosx_14_0_arm64", r"osx|darwin|mac"),
 }
 
 #: The content of files, and whether they are executable, by their paths.
@@ -80,14 +83,36 @@ def zipped(files: Iterable[tuple[str, tuple[bytes, bool]]]) -> bytes:
     return buffer.getvalue()
 
 
-def without_foreign_libraries(jar: bytes) -> bytes:
-    with zipfile.ZipFile(io.BytesIO(jar)) as archive:
-        names = archive.namelist()
-        own = re.compile(PLATFORMS[MACHINE][2], re.IGNORECASE)
-        kept = [name for name in names if not NATIVE.fullmatch(name) or own.search(name)]
-        if kept == names:
-            return jar
-        return zipped((name, (archive.read(name), False)) for name in kept)
+def for_this_machine(files: Files) -> Files:
+    """Drops the native libraries of other machines, and takes RocksDB's out of its jar."""
+    own = re.compile(PLATFORMS[MACHINE][1], re.IGNORECASE)
+    result = dict(files)
+    for path in filter(lambda each: each.endswith(".jar"), files):
+        with zipfile.ZipFile(io.BytesIO(files[path][0])) as jar:
+            names = jar.namelist()
+            kept = [name for name in names if not NATIVE.fullmatch(name) or own.search(name)]
+            for name in [each for each in kept if each.startswith("librocksdbjni")]:
+                kept.remove(name)
+                # the name that System.loadLibrary looks for
+                result[f"lib/native/{name.replace('.jnilib', '.dylib')}"] = (jar.read(name), True)
+            if kept != names:
+                result[path] = (zipped((name, (jar.read(name), False)) for name in kept), False)
+    return result
+
+
+def trained_cache(staging: Path, installed: Files) -> Files:
+    """Runs `train.py` on what the wheels install."""
+    home = staging / "hedgerow_node"
+    for path, (content, is_executable) in installed.items():
+        (home / path).parent.mkdir(parents=True, exist_ok=True)
+        (home / path).write_bytes(content)
+        (home / path).chmod(0o755 if is_executable else 0o644)
+    # a wheel of pure Python can be imported as it is
+    client = next((staging / "wheels").glob("hedgerow_client-*.whl"))
+    command = [sys.executable, "-B", str(ROOT / "dist/tools/train.py"), str(home)]
+    environment = os.environ | {"PYTHONPATH": str(client)}
+    subprocess.run(command, env=environment, stdout=sys.stderr, check=True)
+    return read(home / "cache", "cache/")
 
 
 def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[str]) -> None:
@@ -100,13 +125,7 @@ def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[
     }
     if name == "hedgerow":
         texts["entry_points.txt"] = ["[console_scripts]", "hedgerow = hedgerow_node:main"]
-    entries = [
-        (
-            f"hedgerow_node/{path}",
-            (without_foreign_libraries(content) if path.endswith(".jar") else content, executable),
-        )
-        for path, (content, executable) in sorted(files.items())
-    ]
+    entries = [(f"hedgerow_node/{path}", file) for path, file in sorted(files.items())]
     for file, lines in texts.items():
         entries.append((f"{stem}.dist-info/{file}", ("\n".join([*lines, ""]).encode(), False)))
     record = ""
@@ -124,7 +143,7 @@ def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[
 def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
     if not (folder / f"hedgerow_client-{WHEEL_VERSION}-py3-none-any.whl").exists():
         sys.exit(f"hedgerow: set the version in clients/python/pyproject.toml to {WHEEL_VERSION}")
-    tag, onnx_tag, _ = PLATFORMS[MACHINE]
+    tag, _ = PLATFORMS[MACHINE]
     onnx = {path: file for path, file in node.items() if ONNX.fullmatch(path)}
     own = {
         path: file
@@ -132,12 +151,14 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
         if re.match(r"bin/|lib/|examples/|LICENSE|NOTICE", path)
         and not (path in onnx or EC2.fullmatch(path))
     }
+    own = for_this_machine(own)
     own["__init__.py"] = ((ROOT / "dist/src/hedgerow_node.py").read_bytes(), False)
     metadata = [
         "Summary: A graph database with branches: the node and the command",
         "License-Expression: Apache-2.0",
         f"Requires-Dist: hedgerow-client=={WHEEL_VERSION}",
         f"Requires-Dist: hedgerow-runtime=={WHEEL_VERSION}",
+        f"Requires-Dist: hedgerow-cache=={WHEEL_VERSION}",
         "Provides-Extra: embeddings",
         f'Requires-Dist: hedgerow-embeddings=={WHEEL_VERSION}; extra == "embeddings"',
     ]
@@ -148,10 +169,16 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
     ]
     write_wheel(folder, "hedgerow-runtime", tag, runtime, metadata)
     metadata = [
+        "Summary: Loaded classes for a quick start of Hedgerow",
+        "License-Expression: Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0",
+    ]
+    cache = trained_cache(folder.parent, own | runtime)
+    write_wheel(folder, "hedgerow-cache", tag, cache, metadata)
+    metadata = [
         "Summary: ONNX Runtime and tokenizers for the embedding models of Hedgerow",
         "License-Expression: Apache-2.0 AND MIT",
     ]
-    write_wheel(folder / "embeddings", "hedgerow-embeddings", onnx_tag, onnx, metadata)
+    write_wheel(folder / "embeddings", "hedgerow-embeddings", tag, for_this_machine(onnx), metadata)
 
 
 def write_sbom(file: Path, runtime: Files) -> None:

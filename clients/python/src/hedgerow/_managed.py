@@ -14,16 +14,19 @@ import threading
 import time
 from collections.abc import Mapping
 from contextlib import suppress
-from importlib.metadata import version
+from functools import cache
+from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from ._address import Address
-from .errors import AccessError, ConflictError, InvalidRequestError, NodeError, UnavailableError
+import hedgerow
+
+if TYPE_CHECKING:
+    from ._address import Address
 
 _LOOPBACK = "127.0.0.1"
-_POLL = 0.02
+_POLL = 0.005
 #: The launcher of a clone builds first.
 _START_MAX = 600.0
 #: How long another process may have the directory without taking holds: it starts or stops.
@@ -32,8 +35,10 @@ _ANSWER_MAX = 10.0
 _RESTARTS_A_MINUTE = 3
 #: Of a database, and of one whose first start has not got that far.
 _MARKS = ("store/FORMAT", "logs/node.out")
+#: What a new directory can contain.
+_HARMLESS = {"logs", "lost+found", ".gitkeep", ".gitignore", ".DS_Store"}
 _OUTPUT_MAX = 1 << 20
-#: A start unpacks the library of the store.
+#: A start can unpack the library of the store.
 _FREE_MIN = 32 << 20
 
 
@@ -43,6 +48,8 @@ class _Hold:
     def __init__(self, directory: Path) -> None:
         """Raises OSError, ValueError or KeyError unless such a node listens."""
         port = json.loads((directory / "node.json").read_bytes())["holds"]
+        from ._address import Address
+
         self.token = (directory / "token").read_text("utf-8").strip()
 
         def proof(role: str, nonce: str) -> bytes:
@@ -57,6 +64,7 @@ class _Hold:
             if not hmac.compare_digest(given.encode(), proof("node", own)):
                 raise ValueError("the listener does not know the token")
             self.welcome: dict[str, Any] = json.loads(welcome)
+            self.address = Address((self.welcome["url"],), self.token)
         except BaseException:
             self.socket.close()
             raise
@@ -110,20 +118,20 @@ class ManagedNode:
             if not self._token:
                 _prepare(directory)
             elif _token(directory) != self._token:
-                raise ConflictError(
+                raise hedgerow.ConflictError(
                     f"{directory} was deleted or moved while it was open",
                     code="wrong_state",
                     fix="open it again",
                 )
             return self._adopt(self._join_or_start())
         except PermissionError as error:
-            raise AccessError(
+            raise hedgerow.AccessError(
                 f"You may not use {error.filename}",
                 code="forbidden",
                 fix="choose a directory of your own, or change its permissions",
             ) from error
         except OSError as error:
-            raise NodeError(
+            raise hedgerow.NodeError(
                 f"{directory} cannot be used: {error.strerror}",
                 code="input_output",
                 fix="free its disk, or choose another directory",
@@ -136,8 +144,7 @@ class ManagedNode:
             was_lost: The caller wants to repeat a request that a node may have died of.
         """
         with self._lock:
-            hold = self._held(was_lost)
-            return Address((hold.welcome["url"],), hold.token)
+            return self._held(was_lost).address
 
     def bolt_port(self) -> int:
         """0 if Bolt is off."""
@@ -169,7 +176,7 @@ class ManagedNode:
 
     def _held(self, was_lost: bool = False) -> _Hold:
         if self._is_closed:
-            raise InvalidRequestError(
+            raise hedgerow.InvalidRequestError(
                 f"{self.directory} was closed", code="invalid_request", fix="open it again"
             )
         if self._hold and not self._hold.is_alive():
@@ -177,7 +184,7 @@ class ManagedNode:
             self._hold = None
             self._restarts.append(time.monotonic())
             if was_lost and "OutOfMemoryError" in self._printed():
-                raise NodeError(
+                raise hedgerow.NodeError(
                     f"The node of {self.directory} ran out of memory during the call",
                     code="limit_exceeded",
                     fix="open it with a larger heap, such as heap='4g'",
@@ -191,7 +198,7 @@ class ManagedNode:
 
     def _adopt(self, hold: _Hold) -> _Hold:
         running = hold.welcome["settings"]
-        own = {**self._settings, "version": version("hedgerow-client")}
+        own = {**self._settings, "version": _version()}
         theirs = {**running, "version": hold.welcome["version"].replace("-SNAPSHOT", "+snapshot")}
         if differing := [
             f"{name} {_shown(name, theirs.get(name))}, not {_shown(name, value)}"
@@ -199,7 +206,7 @@ class ManagedNode:
             if theirs.get(name) != value
         ]:
             hold.release()
-            raise ConflictError(
+            raise hedgerow.ConflictError(
                 f"The node of {self.directory} runs with {'; '.join(differing)}",
                 code="wrong_state",
                 fix="use the same, or close it in all other processes first",
@@ -230,6 +237,9 @@ class ManagedNode:
                         with suppress(BlockingIOError):
                             fcntl.flock(turn, fcntl.LOCK_EX | fcntl.LOCK_NB)
                             started = self._start()
+                            # The client loads while the JVM starts.
+                            import_module("._api", __package__)
+                            _version()
                 time.sleep(_POLL)
             raise self._ended(f"did not start within {_START_MAX:g} s")
         finally:
@@ -253,7 +263,7 @@ class ManagedNode:
         with suppress(OSError, ValueError):
             is_server = "holds" not in json.loads((self.directory / "node.json").read_bytes())
         if is_server or has_waited:
-            raise ConflictError(
+            raise hedgerow.ConflictError(
                 f"{self.directory} is in use by 'hedgerow up' or by a Java program",
                 code="locked",
                 fix=f"stop that, or reach a server with connect(data={str(self.directory)!r})",
@@ -293,15 +303,15 @@ class ManagedNode:
             return re.sub("WARNING: Using incubator.*", "", text).strip()
         return ""
 
-    def _ended(self, how: str) -> NodeError:
+    def _ended(self, how: str) -> hedgerow.NodeError:
         with suppress(OSError):
             if shutil.disk_usage(self.directory).free < _FREE_MIN:
-                return NodeError(
+                return hedgerow.NodeError(
                     f"The node of {self.directory} {how}, and its disk is full",
                     code="disk_full",
                     fix="free some space, and try again; nothing is lost",
                 )
-        return NodeError(
+        return hedgerow.NodeError(
             f"The node of {self.directory} {how}. {self._printed()[-2000:]}".strip(),
             code="unavailable",
             fix=f"see {self._output.parent}",
@@ -311,17 +321,24 @@ class ManagedNode:
 def _prepare(directory: Path) -> None:
     """Creates the directory, and refuses one of something else before anything is written."""
     if directory.exists() and not directory.is_dir():
-        raise InvalidRequestError(
+        raise hedgerow.InvalidRequestError(
             f"{directory} is a file", code="invalid_request", fix="name a directory"
         )
     directory.mkdir(mode=0o700, parents=True, exist_ok=True)
-    others = {each.name for each in directory.iterdir()} - {"logs", "lost+found"}
+    others = {each.name for each in directory.iterdir()} - _HARMLESS
     if others and not any((directory / mark).is_file() for mark in _MARKS):
-        raise InvalidRequestError(
+        raise hedgerow.InvalidRequestError(
             f"{directory} has other files, and no database",
             code="invalid_request",
             fix="name a new or empty directory",
         )
+
+
+@cache
+def _version() -> str:
+    from importlib.metadata import version
+
+    return version("hedgerow-client")
 
 
 def _token(directory: Path) -> str:
@@ -336,7 +353,7 @@ def _launcher() -> str:
         distribution = os.path.dirname(wheel.origin)
     found = shutil.which("hedgerow", path=distribution and os.path.join(distribution, "bin"))
     if not found:
-        raise UnavailableError(
+        raise hedgerow.UnavailableError(
             "The command 'hedgerow', which runs the node, was not found",
             code="unavailable",
             fix="in a clone of Hedgerow, run './hedgerow package' and"

@@ -6,19 +6,16 @@ import atexit
 import os
 import shutil
 import sys
-import tempfile
-import webbrowser
-from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
 from ._managed import ManagedNode
+from ._open import Setting as Setting
+from ._open import open as open
 from ._transport import Transport
 from .client import Client
 from .errors import HedgerowError, InvalidRequestError
 from .models import Token
-
-Setting = str | int | float | bool | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 
 #: The clients that have a hold. One that nobody refers to keeps it, because a driver may use it.
 _OPEN: set[LocalClient] = set()
@@ -71,6 +68,8 @@ class LocalClient(Client):
         """A link that signs in to the console once. It is opened, unless ``browser`` is off."""
         link = self._node.console()
         if browser:
+            import webbrowser
+
             webbrowser.open(link)
         return link
 
@@ -91,65 +90,6 @@ class LocalClient(Client):
         self._is_temporary = False
         self._bolt_tokens = {}
         self._node.forked()
-
-
-def open(directory: str | os.PathLike[str] | None = None, **settings: Setting) -> LocalClient:
-    """Opens the database in a directory, and creates it if the directory is new or empty.
-
-    This starts a node on loopback, or joins the one that another process has started. It ends with
-    the last process that has it open, and is started again after a crash.
-
-    Args:
-        directory: Without it, a temporary one, which :meth:`LocalClient.close` deletes.
-        settings: ``heap="4g"``, and the settings of a node with ``_`` for ``-``, such as
-            ``csv_folders=["data"]``. ``HEDGEROW_*`` and ``hedgerow.properties`` do not apply.
-
-    Raises:
-        InvalidRequestError: It is a file, or a directory of something else.
-        AccessError: You may not use the directory.
-        ConflictError: Its node runs with other settings, or a server or a Java program has it.
-        NodeError: The node did not start. The message has its reason.
-    """
-    texts = {name.replace("_", "-"): _text(name, value) for name, value in settings.items()}
-    if sys.platform == "win32":
-        raise InvalidRequestError(
-            "A node cannot run on Windows", code="invalid_request", fix="use WSL 2, or connect()"
-        )
-    if fixed := sorted(texts.keys() & {"bind", "config", "data"}):
-        raise InvalidRequestError(
-            f"open() sets {', '.join(fixed)} itself",
-            code="invalid_request",
-            fix="leave it out, or run 'hedgerow up'",
-        )
-    path = Path(tempfile.mkdtemp(prefix="hedgerow-") if directory is None else directory)
-    try:
-        return LocalClient(ManagedNode(path.expanduser().absolute(), texts), directory is None)
-    except BaseException:
-        if directory is None:
-            shutil.rmtree(path, ignore_errors=True)
-        raise
-
-
-def _text(name: str, value: Setting) -> str:
-    """Paths become absolute, because another process may restart the node."""
-    if isinstance(value, (int, float)):
-        return str(value).lower()
-    if isinstance(value, str) and name.endswith(
-        ("_folders", "_location", "_locations", "_drivers")
-    ):
-        return ",".join(
-            each if "://" in each or each == "none" else os.path.abspath(each)
-            for each in value.split(",")
-        )
-    if isinstance(value, (str, os.PathLike)):
-        return value if isinstance(value, str) else os.path.abspath(value)
-    if not isinstance(value, Sequence):
-        raise InvalidRequestError(
-            f"{name} cannot be {value!r}",
-            code="invalid_request",
-            fix="pass a text, or leave it out",
-        )
-    return ",".join(_text(name, each) for each in value)
 
 
 def _close_all() -> None:

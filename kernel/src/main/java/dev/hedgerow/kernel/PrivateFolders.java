@@ -25,6 +25,9 @@ public final class PrivateFolders {
     private static final Set<PosixFilePermission> FILE =
             PosixFilePermissions.fromString("rw-------");
 
+    /** The files that Git's users and macOS put into folders that are otherwise empty. */
+    public static final Set<String> PLACEHOLDERS = Set.of(".gitkeep", ".gitignore", ".DS_Store");
+
     private PrivateFolders() {}
 
     /**
@@ -91,6 +94,13 @@ public final class PrivateFolders {
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "directory %s could not be listed".formatted(folder));
         }
+    }
+
+    /** Whether the folder does not exist, or has only {@link #PLACEHOLDERS}. */
+    public static boolean isUnused(Path folder) {
+        return isEmpty(folder)
+                || (Files.isDirectory(folder)
+                        && PLACEHOLDERS.containsAll(DurableFiles.names(folder)));
     }
 
     /** Follows no links, and skips files that are deleted meanwhile. */

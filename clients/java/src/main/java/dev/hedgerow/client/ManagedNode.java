@@ -166,7 +166,10 @@ public final class ManagedNode implements AutoCloseable {
         boolean isOurs = !Files.exists(directory);
         if (Files.isDirectory(directory)) {
             try (Stream<Path> files = Files.list(directory)) {
-                List<String> names = files.map(file -> file.getFileName().toString()).toList();
+                List<String> names =
+                        files.map(file -> file.getFileName().toString())
+                                .filter(name -> !PrivateFolders.PLACEHOLDERS.contains(name))
+                                .toList();
                 isOurs =
                         Set.of("logs", "lost+found").containsAll(names)
                                 || Files.isRegularFile(directory.resolve("store/FORMAT"))

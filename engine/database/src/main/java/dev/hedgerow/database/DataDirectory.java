@@ -46,7 +46,7 @@ final class DataDirectory {
     record Opened(FolderLock lock, Engine engine) {}
 
     static Opened open(Path data, DatabaseOptions options) {
-        if (PrivateFolders.isEmpty(data)) {
+        if (PrivateFolders.isUnused(data)) {
             var _ = PrivateFolders.make(data);
         } else if (Stream.of("lock", "store").map(data::resolve).noneMatch(Files::exists)) {
             throw refused(

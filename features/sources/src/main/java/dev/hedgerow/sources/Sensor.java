@@ -42,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Sensor implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Sensor.class.getName());
     private static final Duration IDLE = Duration.ofSeconds(1);
+    private static final Duration UNUSED = Duration.ofMinutes(1);
     private static final Duration BUSY = Duration.ofMillis(50);
     private static final int PERIODS_MAX = 100;
 
@@ -67,7 +68,8 @@ final class Sensor implements AutoCloseable {
         this.refresh = refresh;
         this.context = refresh.context();
         this.core = context.core();
-        this.demands = core.store().watch(SourceStore.DEMAND.range());
+        this.demands =
+                core.store().watch(List.of(SourceStore.DEMAND.range(), SourceStore.FEED.range()));
         this.loop = Task.start(core.environment().threads(), "source-sensor", this::run);
     }
 
@@ -83,10 +85,16 @@ final class Sensor implements AutoCloseable {
     private void run() {
         Clock clock = context.clock();
         while (!isClosed) {
+            boolean isUnused = false;
             try {
                 long begun = clock.nanos();
                 waiting.clear();
                 totals = leads() ? context.read(this::pass) : Totals.NONE;
+                // The first source wakes the watch, but a change of the leader would not.
+                isUnused =
+                        totals.sources() == 0
+                                && core.cluster().isEmpty()
+                                && context.read(SourceStore.FEED::all).isEmpty();
                 // at most a tenth of a CPU, however many sources there are
                 Deadline next =
                         clock.deadline(
@@ -106,7 +114,7 @@ final class Sensor implements AutoCloseable {
                         SourceContext.classified(e));
                 waiting.clear();
             }
-            var _ = demands.await(waiting.isEmpty() ? IDLE : BUSY);
+            var _ = demands.await(isUnused ? UNUSED : waiting.isEmpty() ? IDLE : BUSY);
         }
     }
 

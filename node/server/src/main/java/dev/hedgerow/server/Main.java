@@ -3,6 +3,7 @@ package dev.hedgerow.server;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;
 import dev.hedgerow.kernel.Environment;
@@ -35,8 +36,6 @@ import java.util.concurrent.CountDownLatch;
 public final class Main {
     /** Failures of a member that its next start would repeat. */
     private static final Set<Failure> PERMANENT = Set.of(Failure.CORRUPT, Failure.WRONG_STATE);
-
-    private static final System.Logger LOG = System.getLogger(Main.class.getName());
 
     private final NodeConfiguration configuration;
     private final Optional<ManagedStart> managed;
@@ -87,12 +86,14 @@ public final class Main {
             System.exit(e.failure().kind().exitCode());
         } catch (RuntimeException | Error e) {
             // Threads of libraries would keep a process alive that serves nothing.
-            LOG.log(Level.ERROR, "hedgerow failed unexpectedly", e);
+            log().log(Level.ERROR, "hedgerow failed unexpectedly", e);
             System.exit(Failure.INTERNAL.kind().exitCode());
         }
     }
 
     private static void up(List<String> flags, Environment world) {
+        // Neither the start nor the first query has to wait for the grammar.
+        var _ = world.threads().start("grammar", () -> new Cypher(world).loadGrammar());
         Optional<ManagedStart> managed = ManagedStart.of(flags, System.getenv());
         NodeConfiguration given =
                 managed.map(start -> start.configuration(flags))
@@ -108,6 +109,11 @@ public final class Main {
                     managed,
                     world);
         }
+    }
+
+    /** The first logger opens all jars, for which other threads of the start should not wait. */
+    private static System.Logger log() {
+        return System.getLogger(Main.class.getName());
     }
 
     private static void print(String text) {
@@ -161,7 +167,6 @@ public final class Main {
             configuration.listening().bolt().ifPresent(this::openBolt);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stopped)));
             server.serve();
-            server.node().warmUp(server.environment());
 
         } catch (RuntimeException | Error e) {
             server.http().close();
@@ -185,9 +190,10 @@ public final class Main {
                         files.readToken(), welcome, () -> signInLink(url), () -> System.exit(0));
         files.announceHolds(url, new Holds(host, world).port());
         // A notebook deletes its directory and opens it again, while the old handle lives.
+        // To wake a virtual thread so often would cost several times as much.
         var _ =
                 world.threads()
-                        .start(
+                        .startDedicated(
                                 "directory",
                                 () -> {
                                     while (true) {
@@ -247,7 +253,7 @@ public final class Main {
                             .formatted(
                                     signInLink(url), BrowserSessions.codeValidity().toMinutes()));
         } catch (HedgerowException e) {
-            LOG.log(Level.INFO, "no link to the console: {0}", e.getMessage());
+            log().log(Level.INFO, "no link to the console: {0}", e.getMessage());
             return Optional.empty();
         }
     }
@@ -263,7 +269,7 @@ public final class Main {
                                         PERMANENT.contains(failure.failure())
                                                 ? ""
                                                 : ". Start it again; if its disk is full, it continues when space is available");
-        LOG.log(Level.ERROR, message, failure);
+        log().log(Level.ERROR, message, failure);
         System.err.println("hedgerow: " + message);
         Runtime.getRuntime().halt(failure.failure().kind().exitCode());
     }

@@ -8,7 +8,6 @@ import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.database.Database;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.Identity;
@@ -198,11 +197,6 @@ public final class Node implements AutoCloseable {
         Store replica = cluster.get().open(options);
         ClusterStart.compareSettings(configuration, cluster.get());
         return replica;
-    }
-
-    /** Loads the Cypher grammar in the background, so that the first query does not wait for it. */
-    public void warmUp(Environment environment) {
-        var _ = environment.threads().start("grammar", new Cypher(environment)::loadGrammar);
     }
 
     private static StoreOptions options(NodeConfiguration configuration) {

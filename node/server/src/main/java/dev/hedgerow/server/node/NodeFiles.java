@@ -117,7 +117,7 @@ public final class NodeFiles {
                     "%s has files in 'uploads' or 'scratch', and no database; choose another directory with --data"
                             .formatted(data));
         }
-        if (PrivateFolders.isEmpty(data)) {
+        if (PrivateFolders.isUnused(data)) {
             var _ = isClosedNow(data);
         }
         return FolderLock.take(data);
@@ -159,8 +159,13 @@ public final class NodeFiles {
     private List<Path> closed() {
         var opened = new ArrayList<Path>();
         // a folder with other files, such as /tmp, keeps its permissions
-        if (OWN.containsAll(DurableFiles.names(data)) && isClosedNow(data)) {
-            opened.add(data);
+        if (DurableFiles.names(data).stream()
+                .allMatch(
+                        name -> OWN.contains(name) || PrivateFolders.PLACEHOLDERS.contains(name))) {
+            hideFromGit();
+            if (isClosedNow(data)) {
+                opened.add(data);
+            }
         }
         Stream.of("store", "volumes", "uploads", "logs", "libraries")
                 .map(data::resolve)
@@ -182,6 +187,18 @@ public final class NodeFiles {
                 return false;
             }
             throw e;
+        }
+    }
+
+    /** Keeps {@code git add} from taking the token of a new folder. */
+    private void hideFromGit() {
+        Path file = data.resolve(".gitignore");
+        try {
+            if (!Files.exists(tokenFile()) && !Files.exists(file)) {
+                Files.writeString(file, "*\n!.gitkeep\n");
+            }
+        } catch (IOException e) {
+            throw failed(e, file);
         }
     }
 

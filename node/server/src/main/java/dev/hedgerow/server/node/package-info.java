@@ -11,6 +11,7 @@
  * token       the administrator's access token, readable by the owner only
  * logs/       rotated log files
  * uploads/    files of forms while they are read, and rows of loads while they are sorted
+ * .gitignore  keeps the token out of Git
  * libraries/  native libraries, unpacked once
  * scratch/    the temporary directory of the process, emptied at each start
  * node.json   the address of the node, while it runs

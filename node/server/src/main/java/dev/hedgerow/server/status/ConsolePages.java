@@ -22,7 +22,11 @@ final class ConsolePages {
     private static final String FOR_EVER = "public, max-age=31536000, immutable";
     private static final int NONCE_BYTES = 16;
 
-    private final ConsoleFiles files = new ConsoleFiles();
+    /** Read at the first request, because most starts need no console. */
+    private static final class Console {
+        static final ConsoleFiles FILES = new ConsoleFiles();
+    }
+
     private final RandomGenerator random;
 
     ConsolePages(RandomGenerator random) {
@@ -33,7 +37,7 @@ final class ConsolePages {
         var bytes = new byte[NONCE_BYTES];
         random.nextBytes(bytes);
         String nonce = HexFormat.of().formatHex(bytes);
-        return Reply.text("text/html; charset=utf-8", files.page(nonce))
+        return Reply.text("text/html; charset=utf-8", Console.FILES.page(nonce))
                 .with("Content-Security-Policy", policy(nonce))
                 .with("Cross-Origin-Opener-Policy", "same-origin")
                 .with("Referrer-Policy", "no-referrer");
@@ -50,7 +54,8 @@ final class ConsolePages {
     Reply file(HttpCall call) {
         String name = call.parameter("file");
         ConsoleFile file =
-                files.file(call.parameter("version"), name)
+                Console.FILES
+                        .file(call.parameter("version"), name)
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.NOT_FOUND,

@@ -25,7 +25,7 @@ public final class ReadOnlyRocksDb implements AutoCloseable {
     public ReadOnlyRocksDb(Path folder) {
         this.folder = folder;
         try {
-            rocks = RocksDB.openReadOnly(options, folder.toString());
+            rocks = RocksDB.openReadOnly(options, NativePaths.of(folder));
         } catch (RocksDBException e) {
             options.close();
             throw failed(e);

@@ -42,6 +42,10 @@ public final class RocksLibrary {
         try {
             if (packed != null && packed.openConnection() instanceof JarURLConnection jar) {
                 RocksDB.loadLibrary(List.of(unpacked(jar, folder).toString()));
+            } else {
+                // Wheels have it as a file, in the library path.
+                deleteOthers(folder);
+                RocksDB.loadLibrary();
             }
         } catch (IOException e) {
             throw HedgerowException.causedBy(

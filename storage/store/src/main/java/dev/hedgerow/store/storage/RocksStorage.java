@@ -133,7 +133,7 @@ public final class RocksStorage implements Storage {
                 // recovery would write the whole log as an SST file, and preallocate the next log
                 options.setAvoidFlushDuringRecovery(true).setAllowFAllocate(false);
             }
-            rocks = RocksDB.open(options, folder.toString());
+            rocks = RocksDB.open(options, NativePaths.of(folder));
         } catch (RocksDBException e) {
             closeOptions(taken);
             throw opening(e, folder);
@@ -353,7 +353,7 @@ public final class RocksStorage implements Storage {
     void ingest(List<Path> files) {
         begin();
         try (var how = new IngestExternalFileOptions().setMoveFiles(true)) {
-            rocks.ingestExternalFile(files.stream().map(Path::toString).toList(), how);
+            rocks.ingestExternalFile(files.stream().map(NativePaths::of).toList(), how);
         } catch (RocksDBException e) {
             throw failed(e, "written");
         } finally {
@@ -421,7 +421,7 @@ public final class RocksStorage implements Storage {
     public void checkpoint(Path folder) {
         begin();
         try (var checkpoint = Checkpoint.create(rocks)) {
-            checkpoint.createCheckpoint(folder.toString());
+            checkpoint.createCheckpoint(NativePaths.of(folder));
         } catch (RocksDBException e) {
             throw failed(e, "copied");
         } finally {

@@ -24,7 +24,7 @@ final class SstFile implements AutoCloseable {
         this.file = file;
         writer = new SstFileWriter(environment, options);
         try {
-            writer.open(file.toString());
+            writer.open(NativePaths.of(file));
         } catch (RocksDBException e) {
             close();
             throw e;
@@ -47,7 +47,7 @@ final class SstFile implements AutoCloseable {
     void finish() throws RocksDBException {
         writer.finish();
         try (var reader = new SstFileReader(options)) {
-            reader.open(file.toString());
+            reader.open(NativePaths.of(file));
             reader.verifyChecksum();
             long found = reader.getTableProperties().getNumEntries();
             if (found != rows) {

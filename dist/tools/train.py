@@ -1,0 +1,109 @@
+"""Writes the AOT cache of the installation HOME into HOME/cache (decision 0127): train.py HOME.
+
+A node serves what programs usually do first, and the JVM records its classes and hot methods.
+"""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+import hedgerow
+
+#: 2000-01-01, the time that the launcher gives to installed jars.
+JAR_TIME = 946_684_800
+#: The code `new ModuleResolution(DO_NOT_RESOLVE_BY_DEFAULT | WARN_INCUBATING)` that jlink writes.
+INCUBATING = re.compile(rb"(\xbb..\x59\x10)\x09(\xb7..\x53\x2a\xb0)", re.DOTALL)
+#: Enough for C1 to compile the whole path of a request.
+CALLS = 280
+
+SCHEMA = """
+node Item { id: I64 @key  name: String  score: F64?  day: Date? }
+edge Likes: Item -> Item
+"""
+FILL = "UNWIND $rows AS r CREATE (:Item {id: r.id, name: r.name, score: r.score})"
+STATEMENTS = [
+    "MATCH (p:Item) RETURN count(p)",
+    "MATCH (a:Item {id: 1}), (b:Item {id: 2}) CREATE (a)-[:Likes]->(b)",
+    "MERGE (p:Item {id: 3}) ON CREATE SET p.name = 'c' ON MATCH SET p.score = p.score + 1",
+    "MATCH (a:Item)-[e:Likes]->(b) WHERE a.name STARTS WITH 'i' RETURN a, e, b ORDER BY a.id",
+    "MATCH p = (:Item {id: 1})-[:Likes*1..3]->(b) RETURN p, collect(DISTINCT b.name) LIMIT 5",
+    "MATCH (a:Item) OPTIONAL MATCH (a)--(b) WITH a, count(b) AS n RETURN n, avg(a.score)",
+    "MATCH (p:Item {id: 4}) DETACH DELETE p",
+]
+
+
+def use(graph: hedgerow.Graph) -> None:
+    graph.query(STATEMENTS[0])
+    graph.query(FILL, {"rows": [{"id": i, "name": f"i{i}", "score": i / 8} for i in range(100)]})
+    for statement in STATEMENTS:
+        graph.query(statement)
+    for i in range(100, 100 + CALLS):
+        graph.query("CREATE (:Item {id: $id, name: $name, score: 0.5})", {"id": i, "name": "n"})
+        graph.query("MATCH (p:Item {id: $id}) RETURN p.name", {"id": i})
+    with graph.branch() as draft:
+        draft.query("MATCH (p:Item {id: 1}) SET p.name = 'one'")
+    graph.commits()
+
+
+def work(data: Path) -> None:
+    with hedgerow.open(data) as db:
+        typed = db.create_graph("typed", SCHEMA)
+        use(typed)
+        typed.load({"Item": [{"id": -1, "name": "loaded"}]})
+        graph = db.create_graph("open")
+        graph.query("CREATE CONSTRAINT FOR (p:Item) REQUIRE p.id IS UNIQUE")
+        use(graph)
+        db.graphs()
+
+
+def main(home: Path, scratch: Path) -> None:
+    jars = sorted(f"lib/{jar.name}" for jar in home.glob("lib/*.jar"))
+    for jar in jars:
+        os.utime(home / jar, (JAR_TIME, JAR_TIME))
+    # The JVM links no classes ahead of time if it has to warn of an incubating module, as Lucene's
+    # SIMD is. So this copy of the runtime, which is not shipped, loses the mark for that warning.
+    image = home / "runtime/lib/modules"
+    unmarked, marks = INCUBATING.subn(b"\\1\x01\\2", image.read_bytes())
+    if marks != 1:
+        sys.exit(f"hedgerow: train.py expects one incubating module in this JDK, not {marks}")
+    image.write_bytes(unmarked)
+
+    data = scratch / "data"
+    command = [str(home / "bin/hedgerow"), "up", "--managed", "--data", str(data)]
+    command += ["--port", "0", "--bolt-port", "0"]
+
+    def start(options: str) -> subprocess.Popen[bytes]:
+        options += " -XX:AOTConfiguration=recorded -XX:+UnlockDiagnosticVMOptions"
+        # Adapters are machine code for this CPU, which another one may not be able to run.
+        options += " -XX:-AOTAdapterCaching"
+        environment = {"PATH": os.environ["PATH"], "HEDGEROW_JAVA_OPTS": options}
+        return subprocess.Popen(command, cwd=scratch, env=environment)
+
+    # Methods that C2 has not compiled in the training count as lukewarm. Later nodes compile them
+    # at once with C1 and without profiling, and leave them to C2 only after many more calls.
+    node = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
+    try:
+        while not (data / "node.json").exists():
+            if node.poll() is not None:
+                sys.exit("hedgerow: the node for the training did not start")
+            time.sleep(0.05)
+        (data / "logs/node.out").touch()  # a holder expects the output of the node there
+        work(data)
+        node.wait(600)
+    finally:
+        node.kill()
+    if node.returncode or start("-XX:AOTMode=create -XX:AOTCache=node.aot").wait():
+        sys.exit("hedgerow: the JVM did not write the AOT cache")
+
+    (home / "cache").mkdir(exist_ok=True)
+    (scratch / "node.aot").rename(home / "cache/node.aot")
+    sums = subprocess.check_output(["cksum", *jars, "cache/node.aot"], cwd=home)
+    (home / "cache/node.aot.sum").write_bytes(subprocess.check_output("cksum", input=sums))
+
+
+with tempfile.TemporaryDirectory(dir=Path(sys.argv[1]).parent) as folder:
+    main(Path(sys.argv[1]), Path(folder))
