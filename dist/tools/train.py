@@ -83,8 +83,7 @@ def main(home: Path, scratch: Path) -> None:
         environment = {"PATH": os.environ["PATH"], "HEDGEROW_JAVA_OPTS": options}
         return subprocess.Popen(command, cwd=scratch, env=environment)
 
-    # Methods that C2 has not compiled in the training count as lukewarm. Later nodes compile them
-    # at once with C1 and without profiling, and leave them to C2 only after many more calls.
+    # Later nodes compile at once what the training has compiled. With C2, that would slow their start.
     node = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
     try:
         while not (data / "node.json").exists():

@@ -280,6 +280,33 @@ def test_node_is_private_and_its_console_link_works_once(shared: hedgerow.LocalC
     assert (shared.directory / "token").stat().st_mode & 0o077 == 0
 
 
+def test_folder_with_an_emoji_and_placeholders_opens_and_hides_from_git(tmp_path: Path) -> None:
+    directory = tmp_path / "notes \U0001f331" / "data"
+    directory.mkdir(parents=True)
+    for name in (".gitkeep", ".DS_Store"):
+        (directory / name).touch()
+
+    with hedgerow.open(directory) as db:
+        graph = db.create_graph("g", "node Item { id: I64 @key }")
+        graph.load({"Item": [{"id": 1}]})
+        assert graph.query(COUNT).scalar() == 1
+
+    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
+    added = subprocess.check_output(["git", "add", "--dry-run", "."], cwd=tmp_path).splitlines()
+    assert [each.rpartition(b"/")[2] for each in added] == [b".gitkeep'"]
+
+
+def test_import_leaves_the_client_until_a_name_is_used() -> None:
+    code = """
+import sys, hedgerow
+hedgerow.open
+assert "hedgerow.models" not in sys.modules
+from hedgerow import *
+assert Graph is hedgerow.graph.Graph and open is hedgerow.local.open and "Path" in dir(hedgerow)
+"""
+    subprocess.run([sys.executable, "-c", code], check=True)
+
+
 def test_bad_input_is_refused_and_nothing_is_lost(
     tmp_path: Path, shared: hedgerow.LocalClient, node: Node
 ) -> None:

@@ -57,6 +57,7 @@ from .reviews import ChangeGroup, ChangeGroups
 from .rules import GraphRules, Lifetime, MergeRule
 from .search import Hit, Passage, SearchResult
 from .sources import Source, Upstream
+from .transaction import Transaction
 from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
@@ -129,6 +130,7 @@ __all__ = [
     "Tag",
     "Task",
     "Token",
+    "Transaction",
     "UnavailableError",
     "Upstream",
     "User",
