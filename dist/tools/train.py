@@ -83,7 +83,7 @@ def main(home: Path, scratch: Path) -> None:
         environment = {"PATH": os.environ["PATH"], "HEDGEROW_JAVA_OPTS": options}
         return subprocess.Popen(command, cwd=scratch, env=environment)
 
-    # Later nodes compile at once what the training has compiled. With C2, that would slow their start.
+    # Later nodes compile at once what the training has compiled. With C2, they would start slowly.
     node = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
     try:
         while not (data / "node.json").exists():

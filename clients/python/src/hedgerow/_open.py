@@ -16,7 +16,9 @@ from ._managed import ManagedNode
 Setting = str | int | float | bool | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 
 
-def open(directory: str | os.PathLike[str] | None = None, **settings: Setting) -> hedgerow.LocalClient:
+def open(
+    directory: str | os.PathLike[str] | None = None, **settings: Setting
+) -> hedgerow.LocalClient:
     """Opens the database in a directory, and creates it if the directory is new or empty.
 
     This starts a node on loopback, or joins the one that another process has started. It ends with

@@ -1,5 +1,4 @@
 package dev.hedgerow.acceptance;
-import java.io.RandomAccessFile;
 
 import static dev.hedgerow.acceptance.InstalledMemory.found;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.packagednode.SystemCommand;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,46 +74,59 @@ final class ArchiveTest {
     }
 
     @Test
- void cacheIsUsedOnlyIntactAndWithItsOwnJars() throws IOException, InterruptedException {
-   var _ = install();
-   Path home;
-   try (var found = Files.find(installed.resolve("smoke-test"), 5, (path, _) -> path.endsWith("hedgerow_node"))) {
-     home = found.findFirst().orElseThrow();
-   }
-   Path cache = home.resolve("cache/node.aot");
-   assertThat(usesCache(home)).isTrue();
+    void cacheIsUsedOnlyIntactAndWithItsOwnJars() throws IOException, InterruptedException {
+        var _ = install();
+        Path home;
+        try (var found =
+                Files.find(
+                        installed.resolve("smoke-test"),
+                        5,
+                        (path, _) -> path.endsWith("hedgerow_node"))) {
+            home = found.findFirst().orElseThrow();
+        }
+        Path cache = home.resolve("cache/node.aot");
+        assertThat(usesCache(home)).isTrue();
 
-   for (Path file : List.of(home.resolve("lib/hedgerow-server.jar"), cache)) {
-     flipBit(file);
-     assertThat(usesCache(home)).as("after a change of %s", file).isFalse();
-     flipBit(file);
-   }
-   Path away = Files.move(cache, cache.resolveSibling("away"));
-   assertThat(usesCache(home)).isFalse();
-   Files.move(away, cache);
-   assertThat(usesCache(home)).isTrue();
- }
+        for (Path file : List.of(home.resolve("lib/hedgerow-server.jar"), cache)) {
+            flipBit(file);
+            assertThat(usesCache(home)).as("after a change of %s", file).isFalse();
+            flipBit(file);
+        }
+        Path away = Files.move(cache, cache.resolveSibling("away"));
+        assertThat(usesCache(home)).isFalse();
+        Files.move(away, cache);
+        assertThat(usesCache(home)).isTrue();
+    }
 
- private boolean usesCache(Path home) {
-   var result = new PackagedCommand(home, directory).run(
-       Map.of("XDG_CACHE_HOME", directory.toString(), "HEDGEROW_JAVA_OPTS", "-XX:+PrintCommandLineFlags"), "up", "--version");
-   assertThat(result.code()).as(result.err()).isZero();
-   return result.out().contains("-XX:AOTCache=");
- }
+    private boolean usesCache(Path home) {
+        var result =
+                new PackagedCommand(home, directory)
+                        .run(
+                                Map.of(
+                                        "XDG_CACHE_HOME",
+                                        directory.toString(),
+                                        "HEDGEROW_JAVA_OPTS",
+                                        "-XX:+PrintCommandLineFlags"),
+                                "up",
+                                "--version");
+        assertThat(result.code()).as(result.err()).isZero();
+        return result.out().contains("-XX:AOTCache=");
+    }
 
- /** Keeps the size and the time of the file. In a jar, the bit is in the time of an entry. */
- private static void flipBit(Path file) throws IOException {
-   var time = Files.getLastModifiedTime(file);
-   try (var bytes = new RandomAccessFile(file.toFile(), "rw")) {
-     bytes.seek(10);
-     int before = bytes.read();
-     bytes.seek(10);
-     bytes.write(before ^ 1);
-   }
-   Files.setLastModifiedTime(file, time);
- }
+    /** Keeps the size and the time of the file. In a jar, the bit is in the time of an entry. */
+    private static void flipBit(Path file) throws IOException {
+        var time = Files.getLastModifiedTime(file);
+        try (var bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(10);
+            int before = bytes.read();
+            bytes.seek(10);
+            bytes.write(before ^ 1);
+        }
+        Files.setLastModifiedTime(file, time);
+    }
 
- @Test void agentsOfTheWheelsShareWhatAPersonHasMerged() throws IOException, InterruptedException {
+    @Test
+    void agentsOfTheWheelsShareWhatAPersonHasMerged() throws IOException, InterruptedException {
         var _ = install();
         var memory = new InstalledMemory(installed.resolve("smoke-test"), directory);
         String tea = "Anna likes tea.";
@@ -182,7 +195,9 @@ final class ArchiveTest {
                             clone.toString());
             var _ = SystemCommand.run(clone.resolve("hedgerow").toString(), "package");
             // No two trainings are the same.
- sums.add(Files.readString(clone.resolve("dist/target/SHA256SUMS")).replaceAll(".*hedgerow_cache.*\n", ""));
+            sums.add(
+                    Files.readString(clone.resolve("dist/target/SHA256SUMS"))
+                            .replaceAll(".*hedgerow_cache.*\n", ""));
         }
 
         assertThat(sums.getFirst()).hasLineCount(6).isEqualTo(sums.getLast());
