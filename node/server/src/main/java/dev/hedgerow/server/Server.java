@@ -147,7 +147,11 @@ public final class Server implements AutoCloseable {
     public void start(Consumer<HedgerowException> end) {
         ClusterStart.join(configuration, world);
         Node started =
-                Node.start(configuration, configuration.bind() + ":" + httpServer.port(), world);
+                Node.start(
+                        configuration,
+                        configuration.bind() + ":" + httpServer.port(),
+                        settings.managed().isPresent(),
+                        world);
         started.whenFailed(end);
         node = Optional.of(started);
         files.token(started.core().accessTokens());

@@ -20,6 +20,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,12 +42,19 @@ final class CellHeartbeat implements AutoCloseable {
     private final Fleet fleet;
     private final InstanceId self;
     private final long started;
+    private final boolean isManaged;
     private volatile boolean isClosed;
     private volatile long contact;
     private volatile long findings;
     private volatile long silent;
 
-    CellHeartbeat(NodeConfiguration configuration, Core core, Fleet fleet, InstanceId self) {
+    CellHeartbeat(
+            NodeConfiguration configuration,
+            Core core,
+            Fleet fleet,
+            InstanceId self,
+            boolean isManaged) {
+        this.isManaged = isManaged;
         this.configuration = configuration;
         this.core = core;
         this.fleet = fleet;
@@ -61,7 +69,12 @@ final class CellHeartbeat implements AutoCloseable {
      */
     void start(GraphPlacement placement, CellClient client) {
         Cells cells = core.cells();
-        var _ = attempt(() -> cells.membership().beat(Optional.of(report())), "");
+        // Only the report of an earlier start could mislead a node that is alone.
+        if (!isAlone()
+                || core.store().transact(cells.registry()::statuses).stream()
+                        .anyMatch(each -> each.heard().isPresent())) {
+            var _ = attempt(() -> cells.membership().beat(Optional.of(report())), "");
+        }
         repeat(
                 "cell-report",
                 () -> cells.membership().beat(leads() ? Optional.of(report()) : Optional.empty()));
@@ -141,9 +154,7 @@ final class CellHeartbeat implements AutoCloseable {
                         name,
                         () -> {
                             String trouble = "";
-                            for (clock.sleep(Membership.BEAT);
-                                    !isClosed;
-                                    clock.sleep(Membership.BEAT)) {
+                            for (clock.sleep(pause()); !isClosed; clock.sleep(pause())) {
                                 trouble = attempt(duty, trouble);
                             }
                         });
@@ -235,5 +246,14 @@ final class CellHeartbeat implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+    }
+
+    /** No other node waits for the heartbeats of a directory that a program has opened. */
+    private boolean isAlone() {
+        return isManaged && !core.cells().link().topology().isDistributed();
+    }
+
+    private Duration pause() {
+        return isAlone() ? Duration.ofMinutes(1) : Membership.BEAT;
     }
 }

@@ -71,7 +71,11 @@ public final class Node implements AutoCloseable {
     private final String id;
     private volatile boolean hasStarted;
 
-    private Node(NodeConfiguration configuration, String address, Environment environment) {
+    private Node(
+            NodeConfiguration configuration,
+            String address,
+            boolean isManaged,
+            Environment environment) {
         cluster = ClusterStart.member(configuration, environment);
         store = new StartupStore(store(configuration, environment));
         Identity identity = identity(configuration.data(), store, environment);
@@ -118,7 +122,7 @@ public final class Node implements AutoCloseable {
                 new NodeMeters(
                         store, engine.graphs(), queries, engine.operations(), deleted, environment);
         heartbeat = startHeartbeat(fleet.ready(joined), configuration.data());
-        cellHeartbeat = new CellHeartbeat(configuration, core, fleet, joined.id());
+        cellHeartbeat = new CellHeartbeat(configuration, core, fleet, joined.id(), isManaged);
         cellHeartbeat.start(features.placement(), cellClient);
         store.endStartup();
         hasStarted = true;
@@ -225,8 +229,11 @@ public final class Node implements AutoCloseable {
      * @param address at which its servers listen already, {@code host:port}
      */
     public static Node start(
-            NodeConfiguration configuration, String address, Environment environment) {
-        return new Node(configuration, address, environment);
+            NodeConfiguration configuration,
+            String address,
+            boolean isManaged,
+            Environment environment) {
+        return new Node(configuration, address, isManaged, environment);
     }
 
     private InstanceSpec spec(NodeConfiguration configuration, String address) {

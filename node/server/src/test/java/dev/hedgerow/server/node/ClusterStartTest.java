@@ -57,7 +57,7 @@ final class ClusterStartTest {
         ClusterStart.member(node, environment).orElseThrow().open(StoreOptions.DEFAULT).close();
         DurableFiles.delete(node.data().resolve("cluster"));
 
-        assertThatThrownBy(() -> Node.start(node, "127.0.0.1:1", environment))
+        assertThatThrownBy(() -> Node.start(node, "127.0.0.1:1", false, environment))
                 .hasMessageContaining("hedgerow cluster recover");
     }
 
