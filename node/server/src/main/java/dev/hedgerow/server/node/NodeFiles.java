@@ -162,10 +162,10 @@ public final class NodeFiles {
         if (DurableFiles.names(data).stream()
                 .allMatch(
                         name -> OWN.contains(name) || PrivateFolders.PLACEHOLDERS.contains(name))) {
-            hideFromGit();
             if (isClosedNow(data)) {
                 opened.add(data);
             }
+            hideFromGit();
         }
         Stream.of("store", "volumes", "uploads", "logs", "libraries")
                 .map(data::resolve)
