@@ -69,12 +69,7 @@ final class CellHeartbeat implements AutoCloseable {
      */
     void start(GraphPlacement placement, CellClient client) {
         Cells cells = core.cells();
-        // Only the report of an earlier start could mislead a node that is alone.
-        if (!isAlone()
-                || core.store().transact(cells.registry()::statuses).stream()
-                        .anyMatch(each -> each.heard().isPresent())) {
-            var _ = attempt(() -> cells.membership().beat(Optional.of(report())), "");
-        }
+        var _ = attempt(() -> cells.membership().beat(Optional.of(report())), "");
         repeat(
                 "cell-report",
                 () -> cells.membership().beat(leads() ? Optional.of(report()) : Optional.empty()));
