@@ -2881,6 +2881,8 @@ export interface TokenPage {
 /** A transaction. */
 export interface Transaction {
     id: string;
+    /** For the paths of its further requests, because the name can pass to another graph */
+    graphId: string;
     /** Its commit; absent before that, and if it has changed nothing */
     commit?: string;
 }

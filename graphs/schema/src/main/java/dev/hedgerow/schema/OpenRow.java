@@ -219,7 +219,10 @@ public record OpenRow(
     /** The present values of the identity, in a canonical text. */
     public String identityText() {
         var text = new StringBuilder();
-        for (String part : incarnated(identity, "")) {
+        for (String part : identity) {
+            if (part.startsWith(INCARNATION)) {
+                continue;
+            }
             String name = part.substring(Math.min(1, part.length()));
             Object value =
                     part.startsWith(":") ? (Object) labels.contains(name) : properties.get(name);
@@ -342,9 +345,7 @@ public record OpenRow(
         var violations = new ArrayList<Violation>();
         problemOfNames(labels, properties.names())
                 .ifPresent(problem -> violations.add(new Violation(place, problem)));
-        if (!identity.isEmpty()
-                && !incarnated(identity, "").stream()
-                        .allMatch(part -> part.startsWith(":") || part.startsWith("."))) {
+        if (!hasWellFormedIdentity()) {
             violations.add(
                     new Violation(
                             place,
@@ -353,6 +354,15 @@ public record OpenRow(
         }
         constraints.forEach(rule -> rule.violation(this, place).ifPresent(violations::add));
         return violations;
+    }
+
+    private boolean hasWellFormedIdentity() {
+        for (String part : identity) {
+            if (!part.startsWith(":") && !part.startsWith(".") && !part.startsWith(INCARNATION)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Why an entity cannot have these names; empty if it can. */

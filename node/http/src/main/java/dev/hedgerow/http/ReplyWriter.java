@@ -22,7 +22,8 @@ import org.eclipse.jetty.util.Callback;
 
 /** Writes one response. A failure after its start becomes its last line or event. */
 final class ReplyWriter {
-    private static final int BUFFER = 32 << 10;
+    /** Each send wakes two threads. The buffer grows on demand, so a small reply does not pay. */
+    private static final int BUFFER = 256 << 10;
 
     private static final byte[] BEAT = ":\n\n".getBytes(StandardCharsets.UTF_8);
 

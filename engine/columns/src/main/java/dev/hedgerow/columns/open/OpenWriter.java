@@ -10,6 +10,7 @@ import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,9 @@ final class OpenWriter implements GraphWriter {
     /** One for all entities of a statement, so that the column of identities has few values. */
     private @Nullable String incarnation;
 
+    /** The identities with that incarnation, which the entities of a statement share. */
+    private final Map<List<String>, List<String>> incarnated = new HashMap<>();
+
     private Runnable check = () -> {};
     private boolean assigns = true;
 
@@ -53,6 +57,7 @@ final class OpenWriter implements GraphWriter {
     public void begin(Runnable checkDeadline) {
         check = checkDeadline;
         incarnation = null;
+        incarnated.clear();
     }
 
     void check() {
@@ -228,7 +233,13 @@ final class OpenWriter implements GraphWriter {
         OpenEntity identified =
                 id == null
                         ? entity.identified(ids.uuid(), List.of())
-                        : entity.identified(id, OpenRow.incarnated(identity, incarnation()));
+                        : entity.identified(
+                                id,
+                                incarnated.computeIfAbsent(
+                                        identity,
+                                        each ->
+                                                List.copyOf(
+                                                        OpenRow.incarnated(each, incarnation()))));
         table(isNode).set((int) number, identified);
         return identified.knownId();
     }

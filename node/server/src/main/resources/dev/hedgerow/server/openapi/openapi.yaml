@@ -536,7 +536,7 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: transaction, in: path, required: true, schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values. `packed` does too, and streams rows as batches of columns.", schema: {type: string, enum: [plain, typed, packed], default: plain}}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Statement"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryResult"}}, "application/x-ndjson": {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array}]}}}}
@@ -4860,9 +4860,10 @@ components:
     Transaction:
       description: "A transaction."
       type: object
-      required: [id]
+      required: [id, graphId]
       properties:
         id: {type: string}
+        graphId: {type: string, description: "For the paths of its further requests, because the name can pass to another graph"}
         commit: {type: string, description: "Its commit; absent before that, and if it has changed nothing"}
     Transfer:
       description: "So many graphs would move from one cell to another."
