@@ -7,6 +7,7 @@ import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.GraphHistory;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -168,7 +169,13 @@ class OpenGraphTest {
         Writes writes =
                 new Cypher(environment)
                         .prepare(text, data)
-                        .execute(data, Map.of(), TestEngine.LIMITS, Dbms.NONE, _ -> true)
+                        .execute(
+                                data,
+                                Map.of(),
+                                TestEngine.LIMITS,
+                                Dbms.NONE,
+                                GraphHistory.NONE,
+                                _ -> true)
                         .writes();
 
         assertThat(writes.bytes()).isGreaterThan(1000 * 150);

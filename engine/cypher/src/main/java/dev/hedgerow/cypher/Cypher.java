@@ -20,6 +20,7 @@ import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.EmbedProcedure;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
+import dev.hedgerow.cypher.semantic.CommandCalls;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
 import dev.hedgerow.cypher.semantic.UsedNames;
 import dev.hedgerow.cypher.value.Budget;
@@ -284,7 +285,11 @@ public final class Cypher {
             }
             QueryMode.Text parts = QueryMode.of(text);
             CypherParser.Parsed parsed = CypherParser.parse(parts.query(), budget);
-            return next.apply(parsed.statement(), parts.mode(), parsed.databases(), budget);
+            return next.apply(
+                    CommandCalls.recognized(parsed.statement(), procedures),
+                    parts.mode(),
+                    parsed.databases(),
+                    budget);
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {

@@ -16,16 +16,6 @@ public interface Dbms {
     /** For a query that is not its caller's own text, such as a stored query or a check. */
     Dbms NONE = new Dbms() {};
 
-    /** The same with the name of its caller, for the list of transactions. */
-    static Dbms only(String user) {
-        return new Dbms() {
-            @Override
-            public String user() {
-                return user;
-            }
-        };
-    }
-
     /** Empty for the node itself. */
     default String user() {
         return "";
@@ -56,6 +46,19 @@ public interface Dbms {
     /** Drops the cached plans of the graph, and returns their number. */
     default long clearPlans() {
         throw refused();
+    }
+
+    /**
+     * Refuses a caller who may run this statement, but not read the graph's other versions. Without
+     * a caller, the host has checked that.
+     *
+     * @param isOnlyBase whether the result depends on nothing but the version and its base
+     */
+    default void checkReadsHistory(boolean isOnlyBase) {}
+
+    /** The next page of the graph's reviews, newest first; empty at the end. */
+    default List<Review> reviews(Optional<String> before) {
+        throw HedgerowException.of(Failure.FORBIDDEN, "A check or comparison cannot read reviews.");
     }
 
     static HedgerowException refused() {
@@ -104,6 +107,23 @@ public interface Dbms {
             throw refused();
         }
     }
+
+    /**
+     * A request for a merge.
+     *
+     * @param commit of the merge, once it is made
+     * @param answer why the reviewer has returned or closed it
+     */
+    record Review(
+            String id,
+            String state,
+            String from,
+            String into,
+            String title,
+            String author,
+            Optional<String> commit,
+            Optional<String> reviewer,
+            Optional<String> answer) {}
 
     /**
      * @param groups of the identity provider

@@ -248,6 +248,7 @@ public final class PreparedQuery {
                         parameters,
                         limits,
                         Dbms.NONE,
+                        GraphHistory.NONE,
                         mode == QueryMode.RUN ? sink : _ -> true);
         sendAll(summary.plan(), sink);
         return summary.peakBytes();
@@ -261,6 +262,7 @@ public final class PreparedQuery {
             Map<String, @Nullable Object> parameters,
             QueryLimits limits,
             Dbms dbms,
+            GraphHistory history,
             RowSink sink) {
         if (isExplained()) {
             return new Summary(0, Counters.NONE, plan(), Writes.NONE);
@@ -286,7 +288,8 @@ public final class PreparedQuery {
                         budget,
                         environment.clock(),
                         environment.random(),
-                        new StatementContext(dbms, new NestedQueries(origin.procedures()), budget));
+                        new StatementContext(
+                                dbms, history, new NestedQueries(origin.procedures()), budget));
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         graph.writer()
                 .filter(_ -> !planned.plan().assigns())

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.search.IndexOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -87,6 +88,20 @@ public record SchemaRule(
 
         /** {@code DROP INDEX} or {@code DROP CONSTRAINT}. */
         record Drop(String name, boolean isIndex, boolean ifExists) implements Command {}
+
+        /**
+         * A call of a procedure that changes branches, such as {@code hedgerow.merge}.
+         *
+         * @param subject its first argument
+         * @param options the entries of its second one that are not null
+         * @param columns by each column of the result, in order, that of the procedure
+         */
+        record Call(
+                String procedure,
+                String subject,
+                Map<String, Object> options,
+                Map<String, String> columns)
+                implements Command {}
 
         /** A command for the catalog. */
         sealed interface OfDatabase extends Command {}

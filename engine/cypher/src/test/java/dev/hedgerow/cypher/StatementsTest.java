@@ -123,7 +123,13 @@ final class StatementsTest {
         TestEngine.rows(graph, "CREATE (:A {x: 1, y: 2})-[:R]->()");
         Counters counted =
                 cypher.prepare(text, graph)
-                        .execute(graph, Map.of(), TestEngine.LIMITS, Dbms.NONE, _ -> true)
+                        .execute(
+                                graph,
+                                Map.of(),
+                                TestEngine.LIMITS,
+                                Dbms.NONE,
+                                GraphHistory.NONE,
+                                _ -> true)
                         .counters();
         assertThat(counted.toString().replaceAll("\\D+", " ").strip()).isEqualTo(expected);
     }

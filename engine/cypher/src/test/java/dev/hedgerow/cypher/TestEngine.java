@@ -52,7 +52,13 @@ public final class TestEngine {
             return new Outcome(
                     rows,
                     graph.atomically(() ->
-                                    query.execute(graph, parameters, LIMITS, Dbms.NONE, rows::add))
+                                    query.execute(
+                                            graph,
+                                            parameters,
+                                            LIMITS,
+                                            Dbms.NONE,
+                                            GraphHistory.NONE,
+                                            rows::add))
                             .counters(),
                     "commit");
         }

@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
@@ -228,6 +229,11 @@ final class Program implements Access, Dbms.Catalog {
     @Override
     public Dbms.Catalog catalog() {
         return this;
+    }
+
+    @Override
+    public VersionControl versionControl(Graph graph) {
+        return new ProgramVersions(this, graph);
     }
 
     @Override

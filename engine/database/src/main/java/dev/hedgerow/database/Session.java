@@ -249,17 +249,10 @@ public final class Session {
      * @throws HedgerowException ALREADY_EXISTS
      */
     public Branch.Tag createTag(String name) {
-        return call(() ->
-                graph.tag(
-                        engine.store()
-                                .transact(tx -> {
-                                    graph.createTag(
-                                            tx,
-                                            CreateBranch.of(name, actor()).from(at),
-                                            message.orElse(""),
-                                            Engine.TAGS);
-                                    return name;
-                                })));
+        return call(() -> {
+            new ProgramVersions(program, graph).createTag(name, at, message.orElse(""));
+            return graph.tag(name);
+        });
     }
 
     /** Returns the latest commits of the branch, newest first. */

@@ -240,6 +240,12 @@ final class Batches implements PreparedQuery.Transactions {
                         whole.owner(),
                         whole.dbms());
         return new Call(
-                call.graph(), call.at(), request, call.control(), call.log(), call.account());
+                call.graph(),
+                call.at(),
+                request,
+                call.control(),
+                call.log(),
+                call.account(),
+                call.pair());
     }
 }

@@ -12,15 +12,23 @@ import dev.hedgerow.query.admission.WriteTurns;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** A request with its deadline, the way to cancel it, and its measurements. */
+/**
+ * A request with its deadline, the way to cancel it, and its measurements.
+ *
+ * @param pair holds the base and the version of a check, a comparison or the preview of a merge,
+ *     once they are known
+ */
 record Call(
         Graph graph,
         ViewAddress at,
         QueryRequest request,
         Control control,
         SlowQueryLog.Entry log,
-        ResourceAccount account) {
+        ResourceAccount account,
+        AtomicReference<Comparison.@Nullable Versions> pair) {
     /**
      * What the parts of a call share.
      *
@@ -39,7 +47,7 @@ record Call(
     }
 
     Call with(ResourceAccount admitted) {
-        return new Call(graph, at, request, control, log, admitted);
+        return new Call(graph, at, request, control, log, admitted, pair);
     }
 
     Deadline deadline() {

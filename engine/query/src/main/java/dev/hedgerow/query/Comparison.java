@@ -2,6 +2,8 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.compare.CountedRows;
 import dev.hedgerow.query.compare.ResultComparison;
@@ -30,7 +32,17 @@ public record Comparison(
      *
      * @param merge present if the second version is the result of a previewed merge
      */
-    public record Versions(GraphVersion from, GraphVersion to, Optional<MergePreview> merge) {
+    public record Versions(
+            GraphVersion from, GraphVersion to, Optional<MergePreview> merge, Source source) {
+        /** The first version twice, so that nothing changes. */
+        Versions unchanged() {
+            return new Versions(
+                    from,
+                    from,
+                    Optional.empty(),
+                    new Source(source.from(), source.from(), Optional.empty()));
+        }
+
         /** The older of the two erasure epochs. */
         public long epoch() {
             return Math.min(from.epoch(), to.epoch());
@@ -45,6 +57,13 @@ public record Comparison(
             return to.commit();
         }
     }
+
+    /**
+     * How two versions were addressed.
+     *
+     * @param to for a merge, its target
+     */
+    public record Source(ViewAddress from, ViewAddress to, Optional<MergeRequest> merge) {}
 
     /**
      * The rows that differ, regardless of their order.

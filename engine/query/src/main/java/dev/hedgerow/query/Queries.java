@@ -404,7 +404,7 @@ public final class Queries {
 
     /** Whether a query has rows on the second version. The query stops early once it has a row. */
     public boolean hasRows(Graph graph, Comparison.Versions versions, QueryRequest request) {
-        return executor.hasRows(graph, versions.to(), request);
+        return executor.hasRows(graph, versions, request);
     }
 
     /**

@@ -93,6 +93,12 @@ public record QueryAnswer(
                 version, columns, List.of(), true, committed, milliseconds, command, warnings);
     }
 
+    /** Returns the answer of a command with the row that its execution has given. */
+    public QueryAnswer with(List<String> names, List<@Nullable Object> row) {
+        return new QueryAnswer(
+                version, names, List.of(row), false, committed, milliseconds, command, warnings);
+    }
+
     QueryAnswer committedAs(WriteOutcome.Committed commit) {
         return new QueryAnswer(
                 version,

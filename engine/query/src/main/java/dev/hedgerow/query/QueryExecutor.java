@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -101,7 +102,13 @@ final class QueryExecutor {
 
     Call call(Graph graph, ViewAddress at, QueryRequest request, Call.Control control) {
         return new Call(
-                graph, at, request, control, log.begin(graph, request), ResourceAccount.UNLIMITED);
+                graph,
+                at,
+                request,
+                control,
+                log.begin(graph, request),
+                ResourceAccount.UNLIMITED,
+                new AtomicReference<>());
     }
 
     Deadline deadline(QueryRequest request) {
@@ -294,6 +301,7 @@ final class QueryExecutor {
                         "The merge of '%s' into '%s' has %d conflicts. Resolve them first."
                                 .formatted(from, into, conflicts));
             }
+            call.pair().set(pair(merged.base(), call.at(), merge, merged));
             return merged.result();
         }
         throw HedgerowException.of(
@@ -318,7 +326,8 @@ final class QueryExecutor {
         return new Comparison.Versions(
                 versions.get(graph, from, deadline),
                 versions.get(graph, to, deadline),
-                Optional.empty());
+                Optional.empty(),
+                new Comparison.Source(from, to, Optional.empty()));
     }
 
     Comparison.Versions pair(
@@ -326,7 +335,15 @@ final class QueryExecutor {
         MergedVersion merged = versions.merged(graph, merge, deadline);
         GraphVersion before =
                 from.isPresent() ? versions.get(graph, from.get(), deadline) : merged.base();
-        return new Comparison.Versions(before, merged.result(), Optional.of(merged.preview()));
+        return pair(before, from.orElse(new ViewAddress.Head(merge.into())), merge, merged);
+    }
+
+    private static Comparison.Versions pair(
+            GraphVersion before, ViewAddress at, MergeRequest merge, MergedVersion merged) {
+        var source =
+                new Comparison.Source(at, new ViewAddress.Head(merge.into()), Optional.of(merge));
+        return new Comparison.Versions(
+                before, merged.result(), Optional.of(merged.preview()), source);
     }
 
     /** Runs work as one tracked, read-only query on immutable versions. */
@@ -337,8 +354,10 @@ final class QueryExecutor {
                 call(graph, at, request), WriteAccess.NONE, (call, _) -> admitted(call, work));
     }
 
-    /** Runs a read-only query, and returns its columns. */
-    private List<String> read(Call call, GraphVersion version, RowSink rows) {
+    /** Runs a read-only query on the second of two versions, and returns its columns. */
+    private List<String> read(Call call, Comparison.Versions pair, RowSink rows) {
+        GraphVersion version = pair.to();
+        call.pair().set(pair);
         PreparedQuery query = prepareRead(call, version);
         var _ = execute(call, query, version, version.data(), rows);
         return query.columns();
@@ -370,15 +389,15 @@ final class QueryExecutor {
         return cypher;
     }
 
-    boolean hasRows(Graph graph, GraphVersion version, QueryRequest request) {
+    boolean hasRows(Graph graph, Comparison.Versions pair, QueryRequest request) {
         return pinned(
                 graph,
-                version,
+                pair.to(),
                 request,
                 call -> {
                     var rows =
                             new ResultRows(request.limits().withMaxRows(1), false, call.account());
-                    var _ = read(call, version, rows);
+                    var _ = read(call, pair, rows);
                     call.log().ended(rows.rows().size());
                     // A row can be too large to be kept, which leaves only the truncation.
                     return !rows.rows().isEmpty() || rows.isTruncated();
@@ -398,8 +417,8 @@ final class QueryExecutor {
         long begun = clock.nanos();
         var from = new CountedRows(call.account());
         var to = new CountedRows(call.account());
-        var _ = read(call, versions.from(), from);
-        List<String> columns = read(call, versions.to(), to);
+        var _ = read(call, versions.unchanged(), from);
+        List<String> columns = read(call, versions, to);
         call.log().ended(from.count() + to.count());
         return Comparison.of(columns, from, to, limit, (clock.nanos() - begun) / 1e6);
     }
@@ -425,6 +444,7 @@ final class QueryExecutor {
                                             call.request().parameters(),
                                             limits,
                                             call.request().dbms(),
+                                            new QueryHistory(call, version, releases, scheduler),
                                             showsPlan ? _ -> true : rows));
             call.log().used(summary.peakBytes());
             if (showsPlan) {

@@ -125,6 +125,11 @@ public final class QueryStream {
                 });
     }
 
+    /** The same statement with another whole result. */
+    public QueryStream with(QueryAnswer whole) {
+        return of(query, new Update.Result(whole, PreparedQuery.Summary.EMPTY, 0), () -> {});
+    }
+
     /** The whole result of a write or a command; empty for a read, which has not run yet. */
     public Optional<QueryAnswer> answer() {
         return answer;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** Lists, creates, protects and deletes branches. */
 public final class BranchResource {
@@ -84,14 +85,28 @@ public final class BranchResource {
 
     /** Creates a branch with the default lifetime for its name. */
     public void create(Principal principal, String graph, String name, ViewAddress from) {
+        create(principal, graph, name, from, Optional.empty(), _ -> false);
+    }
+
+    /**
+     * @param isRetry whether an existing branch is the one that is asked for, so that it only gets
+     *     the lifetime
+     */
+    public void create(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress from,
+            Optional<Lifetime> lifetime,
+            Predicate<Branch> isRetry) {
+        var _ = lifetime.map(GraphSettings::encode);
+        Graph open = forBranch(principal, graph, name);
         var _ =
-                create(
-                        principal,
-                        forBranch(principal, graph, name),
-                        name,
-                        from,
-                        Optional.empty(),
-                        Optional.empty());
+                open.findBranch(name)
+                        .filter(isRetry)
+                        .map(existing -> withLifetime(open, existing, lifetime))
+                        .orElseGet(() ->
+                                create(principal, open, name, from, lifetime, Optional.empty()));
     }
 
     private Graph forBranch(Principal principal, String graph, String name) {
@@ -119,6 +134,11 @@ public final class BranchResource {
                                 rules,
                                 once.commitKey(principal, key)),
                         quota);
+        return withLifetime(open, created, lifetime);
+    }
+
+    private Branch withLifetime(Graph open, Branch created, Optional<Lifetime> lifetime) {
+        String name = created.name();
         return engine.store()
                 .transact(tx -> {
                     if (open.findBranch(tx, name)

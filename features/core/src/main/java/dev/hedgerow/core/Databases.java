@@ -11,6 +11,7 @@ import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
@@ -24,6 +25,7 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Graphs and branches under the names of Neo4j's databases. */
@@ -52,6 +54,11 @@ public final class Databases {
 
     private final OpenTransactions transactions;
     private final Supplier<Optional<String>> commitKeys;
+
+    private volatile BiFunction<Principal, Graph, VersionControl> versionControl =
+            (_, _) -> {
+                throw Dbms.refused();
+            };
 
     private record Address(Principal principal, String address) {}
 
@@ -115,6 +122,11 @@ public final class Databases {
         return location instanceof Database found
                 ? new Database(found.name(), found.graph(), engine.past(found.graph(), found.at()))
                 : location;
+    }
+
+    /** Adds what the procedures for versions call, before the node serves. */
+    public void include(BiFunction<Principal, Graph, VersionControl> ofFeature) {
+        versionControl = ofFeature;
     }
 
     /** Begins a transaction of a session. */
@@ -359,6 +371,11 @@ public final class Databases {
         @Override
         public Dbms.Catalog catalog() {
             return this;
+        }
+
+        @Override
+        public VersionControl versionControl(Graph graph) {
+            return versionControl.apply(principal, graph);
         }
 
         @Override

@@ -97,6 +97,11 @@ public record Principal(
                 account, actor, tenant, grants, ceiling, Optional.of(name), credential);
     }
 
+    /** The caller with its own rights, without those of a stored query. */
+    public Principal outsideQueries() {
+        return new Principal(account, actor, tenant, grants, ceiling, Optional.empty(), credential);
+    }
+
     /** See {@link Actors#person}. */
     public static String person(String actor) {
         return Actors.person(actor);

@@ -272,7 +272,7 @@ public final class RowResource {
         Optional<CommitTimestamp> before = page.after().map(Parameters::commit);
         Graph open =
                 authorizer.graph(call.principal(), Privilege.READ, READ_HISTORY, request.graph());
-        List<Commit.NodeChange> changes =
+        List<Commit.Revision> changes =
                 engine.charged(
                         call.principal().account(),
                         () ->
@@ -283,7 +283,8 @@ public final class RowResource {
                                         page.limit()));
         boolean isKnown =
                 changes.stream()
-                        .map(Commit.NodeChange::change)
+                        .map(Commit.Revision::change)
+                        .map(Change.OfNode.class::cast)
                         .flatMap(each ->
                                 Stream.concat(each.before().stream(), each.after().stream()))
                         .anyMatch(each -> isOf(node.type(), each));
@@ -298,7 +299,7 @@ public final class RowResource {
                 open.entry().name(),
                 branch,
                 changes.stream().map(RowViews::nodeChange).toList(),
-                changes.stream().allMatch(Commit.NodeChange::complete),
+                changes.stream().allMatch(Commit.Revision::complete),
                 page.next(changes, last -> last.commit().id().toString()));
     }
 

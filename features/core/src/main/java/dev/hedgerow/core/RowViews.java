@@ -144,7 +144,7 @@ public final class RowViews {
         }
     }
 
-    static History.NodeChange nodeChange(Commit.NodeChange change) {
+    static History.NodeChange nodeChange(Commit.Revision change) {
         return new History.NodeChange(
                 change.commit().id().toString(),
                 change.commit().branch(),

@@ -11,9 +11,10 @@ import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import java.util.List;
+import java.util.Optional;
 
 /** Lists, creates and deletes tags. */
-record TagResource(Authorizer authorizer, IdempotentExecutor once) {
+public record TagResource(Authorizer authorizer, IdempotentExecutor once) {
     private static final String CREATE_TAG = "create a tag";
     private static final String DELETE_TAG = "delete a tag";
 
@@ -38,19 +39,33 @@ record TagResource(Authorizer authorizer, IdempotentExecutor once) {
                 graph.entry().name(), tags, request.page().next(tags, History.Tag::name));
     }
 
-    /** Tags a view. A token with a branch prefix can use only names with this prefix. */
     private History.Tag create(Call call, CreateTagRequest request) {
-        Principal principal = call.principal();
-        String name = request.body().name();
-        ViewAddress at = Parameters.view(request.body().at());
-        String message = request.body().message().orElse("");
-        Graph open = authorizer.graph(principal, Privilege.WRITE, CREATE_TAG, request.graph());
+        var body = request.body();
+        return create(
+                call.principal(),
+                request.graph(),
+                body.name(),
+                Parameters.view(body.at()),
+                body.message().orElse(""),
+                call.key());
+    }
+
+    /** Tags a view. A token with a branch prefix can use only names with this prefix. */
+    public History.Tag create(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress at,
+            String message,
+            Optional<String> key) {
+        Graph open = authorizer.graph(principal, Privilege.WRITE, CREATE_TAG, graph);
         authorizer.checkBranch(principal, Privilege.WRITE, CREATE_TAG, open.entry(), name);
         var tag = CreateBranch.of(name, principal.actor()).from(at);
         var _ =
                 once.of(open.id())
                         .execute(
-                                call,
+                                principal,
+                                key,
                                 "tag %s %s %s\n%s".formatted(open.id(), name, at, message),
                                 tx -> {
                                     open.createTag(tx, tag, message, Engine.TAGS);

@@ -8,6 +8,7 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.kernel.Failure;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,9 +51,10 @@ public final class Checks {
      *
      * @param failed the names of those that have not passed
      * @param notRun why some of these have no result, by name
-     * @param awaitsVectors whether another attempt on the same state can have more results
+     * @param isTransient whether another run on the same commits can differ: vectors are still
+     *     computed, or a check reads further versions
      */
-    public record Result(List<String> failed, Map<String, String> notRun, boolean awaitsVectors) {
+    public record Result(List<String> failed, Map<String, String> notRun, boolean isTransient) {
         public static final Result PASSED = new Result(List.of(), Map.of(), false);
 
         /** No check could run. */
@@ -88,21 +91,28 @@ public final class Checks {
         return all.stream().filter(query -> query.kind() == Kind.CHECK).toList();
     }
 
-    /** Runs the checks among some queries on the second version. */
+    /** Runs the checks among some queries on the second version. The first is their base. */
     public Result run(
             Principal principal, Graph graph, Comparison.Versions versions, List<SavedQuery> all) {
         var failed = new ArrayList<String>();
         var notRun = new LinkedHashMap<String, String>();
         Set<String> incomplete = incompleteVectors(versions.to());
-        boolean awaitsVectors = false;
+        var isTransient = new AtomicBoolean();
+        var dbms =
+                new Dbms() {
+                    @Override
+                    public void checkReadsHistory(boolean isOnlyBase) {
+                        isTransient.compareAndSet(false, !isOnlyBase);
+                    }
+                };
         for (SavedQuery check : checks(all)) {
             try {
                 if (mentions(check, incomplete)) {
-                    awaitsVectors = true;
+                    isTransient.set(true);
                     notRun.put(
                             check.name(), "It reads vectors that are not computed yet: try again");
                 } else if (!queries.hasRows(
-                        graph, versions, ReviewEffects.request(principal, check))) {
+                        graph, versions, ReviewEffects.request(principal, check).from(dbms))) {
                     continue;
                 }
             } catch (HedgerowException e) {
@@ -113,7 +123,7 @@ public final class Checks {
             }
             failed.add(check.name());
         }
-        return new Result(failed, notRun, awaitsVectors);
+        return new Result(failed, notRun, isTransient.get());
     }
 
     /** The properties whose vectors are still being computed, and their indexes. */

@@ -82,14 +82,8 @@ final class ConflictViews {
             case MergeOutcome.UpToDate(CommitTimestamp head) ->
                     written(graph, into, head, Counts.NONE, false);
             case MergeOutcome.Conflicts conflicts -> throw refused(conflicts);
-            case MergeOutcome.Rejected(var violations, long total) ->
-                    throw HedgerowException.refused(
-                            Failure.ROWS_INVALID,
-                            "The merged rows would break %s; nothing was merged"
-                                    .formatted(total == 1 ? "a rule" : total + " rules"),
-                            violations);
-            case MergeOutcome.HeadMoved(String branch, CommitTimestamp head) ->
-                    throw moved(branch, head);
+            case MergeOutcome.Rejected rejected -> throw rejected.failure();
+            case MergeOutcome.HeadMoved moved -> throw moved.failure();
         };
     }
 
@@ -139,13 +133,5 @@ final class ConflictViews {
             String graph, String branch, CommitTimestamp commit, Counts counts, boolean replayed) {
         return WriteResult.committed(
                 graph, branch, commit.toString(), GraphViews.counts(counts), replayed);
-    }
-
-    /** The failure of a request that expects another head of a branch. */
-    static HedgerowException moved(String branch, CommitTimestamp head) {
-        return HedgerowException.of(
-                Failure.PRECONDITION_FAILED,
-                "The head of the branch %s is now %s; preview the merge again"
-                        .formatted(branch, head));
     }
 }

@@ -194,7 +194,7 @@ final class MergeResource {
     private static void checkHead(
             String branch, CommitTimestamp head, Optional<CommitTimestamp> requested) {
         if (requested.isPresent() && !requested.get().equals(head)) {
-            throw ConflictViews.moved(branch, head);
+            throw new MergeOutcome.HeadMoved(branch, head).failure();
         }
     }
 
@@ -334,20 +334,8 @@ final class MergeResource {
         MergeRequest request = merge.inCommit(guard.ofMerge());
         Optional<StoredReview> review = reviews.findOpen(open, merge.from(), merge.into());
         if (review.isEmpty()) {
-            Optional<CommitTimestamp> head =
-                    open.findBranch(merge.from())
-                            .filter(_ -> merge.source() == Source.BRANCH)
-                            .map(from -> open.head(from.name()));
-            Consumer<Transaction> entry =
-                    guard.unreviewed(merge.source().verb(), "from " + merge.from());
-            MergeRequest audited = request.inCommit(request.inCommit().andThen(entry));
-            MergeOutcome outcome =
-                    turns.take(
-                            open.id(),
-                            merge.into(),
-                            _ -> merge(principal, open, audited, progress));
-            head.ifPresent(each -> endBranch(open, request, each, outcome));
-            return ConflictViews.written(open, request.into(), outcome);
+            return ConflictViews.written(
+                    open, merge.into(), unreviewed(principal, open, merge, progress));
         }
         String remedy = "merge the review %s with a reason".formatted(review.get().id());
         var seen = new MergeRules.Seen(merge.ifHeads().from(), Optional.empty(), Map.of());
@@ -361,6 +349,27 @@ final class MergeResource {
                 request.into(),
                 replayed(principal, open, review.get(), request)
                         .orElseGet(() -> checked(principal, open, request, gate, progress)));
+    }
+
+    /** Merges past every review, for a caller that {@link Authorizer#commit} has allowed. */
+    MergeOutcome unreviewed(
+            Principal principal, Graph graph, MergeRequest merge, MergeRequest.Progress progress) {
+        Optional<CommitTimestamp> head =
+                graph.findBranch(merge.from())
+                        .filter(_ -> merge.source() == Source.BRANCH)
+                        .map(from -> graph.head(from.name()));
+        CommitGuard guard = authorizer.guard(principal, graph, merge.into());
+        MergeRequest audited =
+                merge.inCommit(
+                        guard.ofMerge()
+                                .andThen(
+                                        guard.unreviewed(
+                                                merge.source().verb(), "from " + merge.from())));
+        MergeOutcome outcome =
+                turns.take(
+                        graph.id(), merge.into(), _ -> merge(principal, graph, audited, progress));
+        head.ifPresent(each -> endBranch(graph, merge, each, outcome));
+        return outcome;
     }
 
     private MergeOutcome merge(

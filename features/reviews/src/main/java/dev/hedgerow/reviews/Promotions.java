@@ -209,12 +209,25 @@ public final class Promotions implements OperationType<Promotions.Request> {
                                 commit,
                                 core.environment().clock().deadline(PREPARATION));
         var _ = queries.awaitVectors(graph, version.view(), PREPARATION, false);
+        List<SavedQuery> saved = saved(graph, branch);
+        // The base of the checks is what readers see now.
         Checks.Result result =
-                checks.run(
-                        principal,
-                        graph,
-                        queries.versions(graph, version.view(), version.view(), PREPARATION),
-                        saved(graph, branch));
+                Checks.checks(saved).isEmpty()
+                        ? Checks.Result.PASSED
+                        : checks.run(
+                                principal,
+                                graph,
+                                queries.releases()
+                                        .read(
+                                                graph,
+                                                new ViewAddress.Head(branch),
+                                                base ->
+                                                        queries.versions(
+                                                                graph,
+                                                                base,
+                                                                version.view(),
+                                                                PREPARATION)),
+                                saved);
         checks.requirePassed(
                 principal,
                 graph,

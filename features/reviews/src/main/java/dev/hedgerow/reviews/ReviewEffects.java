@@ -134,7 +134,7 @@ final class ReviewEffects {
                             .filter(each -> each.hasResolutionsOf(merge) && each.epoch() == epoch)
                             .map(Kept::effect)
                             .filter(heads::isAbout);
-            if (!isFresh && known.filter(each -> !each.checks().awaitsVectors()).isPresent()) {
+            if (!isFresh && known.filter(each -> !each.checks().isTransient()).isPresent()) {
                 return known;
             }
             Deadline quick = clock.deadline(LISTED);

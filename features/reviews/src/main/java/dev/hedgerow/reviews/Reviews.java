@@ -44,6 +44,9 @@ public final class Reviews implements Feature {
         core.actions().add("promote", promotions, promotions::request);
         var merges = new MergeResource(core, reviews, checks);
         automatic = new AutomaticMerges(core, reviews, merges);
+        core.databases()
+                .include((principal, graph) ->
+                        new TokenVersions(core, reviews, merges, automatic, principal, graph));
         routes =
                 Feature.join(
                         Stream.of(

@@ -139,6 +139,22 @@ public sealed interface Change {
         };
     }
 
+    /** Changes that are read on demand from open snapshots. Not thread-safe. */
+    interface Cursor extends AutoCloseable {
+        /** About the bytes that a cursor keeps for each row that it has read. */
+        int ROW_BYTES = 64;
+
+        /**
+         * The next change; null at the end.
+         *
+         * @param step runs before each row is read, and can throw
+         */
+        @Nullable Change next(Runnable step);
+
+        @Override
+        void close();
+    }
+
     /** The kind of a change of a node or edge. */
     enum Kind {
         INSERTED,

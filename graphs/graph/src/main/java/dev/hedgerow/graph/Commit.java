@@ -47,15 +47,14 @@ public record Commit(
     }
 
     /**
-     * A commit and the one change that it made to a node.
+     * A commit and the one change that it made to a node or edge.
      *
-     * @param complete false if the store no longer keeps the node's previous state
+     * @param complete false if the store no longer keeps its previous state
      * @param merged for a merge, the changes on other branches that it contains, newest first. The
      *     list is empty if the store no longer keeps them.
      */
-    public record NodeChange(
-            Commit commit, Change.OfNode change, boolean complete, List<NodeChange> merged) {
-        public NodeChange {
+    public record Revision(Commit commit, Change change, boolean complete, List<Revision> merged) {
+        public Revision {
             merged = List.copyOf(merged);
         }
     }

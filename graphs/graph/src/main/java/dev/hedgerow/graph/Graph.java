@@ -4,8 +4,8 @@ import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.DroppedBranches;
+import dev.hedgerow.graph.branch.EntityHistory;
 import dev.hedgerow.graph.branch.History;
-import dev.hedgerow.graph.branch.NodeHistory;
 import dev.hedgerow.graph.branch.Tags;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.index.IndexBackfill;
@@ -46,7 +46,7 @@ public final class Graph {
     private final Merger merger;
     private final Reversion reversion;
     private final History history;
-    private final NodeHistory nodeHistory;
+    private final EntityHistory entityHistory;
     private final SchemaMigration schemas;
     private final IndexBackfill indexBackfill;
     private final Differences differences;
@@ -60,7 +60,7 @@ public final class Graph {
         this.merger = new Merger(graphContext);
         this.reversion = new Reversion(graphContext);
         this.history = new History(graphContext);
-        this.nodeHistory = new NodeHistory(graphContext);
+        this.entityHistory = new EntityHistory(graphContext);
         this.schemas = new SchemaMigration(graphContext);
         this.indexBackfill = new IndexBackfill(graphContext);
         this.differences = new Differences(graphContext);
@@ -470,12 +470,12 @@ public final class Graph {
     }
 
     /**
-     * Lists the commits before the given commit that changed a node of a branch, newest first, each
-     * with the node's old and new state. An entry that is not complete ends the list.
+     * Lists the commits before the given commit that changed a node or edge of a branch, newest
+     * first, each with its old and new state. An entry that is not complete ends the list.
      */
-    public List<Commit.NodeChange> history(
-            String branch, EntityKey.NodeKey node, Optional<CommitTimestamp> before, int limit) {
-        return nodeHistory.of(branch, node, before, limit);
+    public List<Commit.Revision> history(
+            String branch, EntityKey entity, Optional<CommitTimestamp> before, int limit) {
+        return entityHistory.of(branch, entity, before, limit);
     }
 
     /**
@@ -502,6 +502,14 @@ public final class Graph {
      */
     public Difference diff(ViewAddress from, ViewAddress to, Difference.Selection selection) {
         return differences.between(from, to, selection);
+    }
+
+    /**
+     * The rows of {@link #diff} without a limit and in no order, each once. It adds those that only
+     * have other names or labels, and some that are equal: the caller compares their states.
+     */
+    public Change.Cursor candidates(ViewAddress from, ViewAddress to) {
+        return differences.candidates(from, to);
     }
 
     /** The range to watch for every commit and every change of a branch. */

@@ -1,6 +1,8 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import java.util.List;
 import java.util.Optional;
@@ -49,8 +51,25 @@ public sealed interface MergeOutcome {
         public Rejected {
             violations = List.copyOf(violations);
         }
+
+        /** The outcome as the error of a request. */
+        public HedgerowException failure() {
+            return HedgerowException.refused(
+                    Failure.ROWS_INVALID,
+                    "The merged rows would break %s; nothing was merged"
+                            .formatted(total == 1 ? "a rule" : total + " rules"),
+                    violations);
+        }
     }
 
     /** The head of a branch differs from the head that the request expects. */
-    record HeadMoved(String branch, CommitTimestamp head) implements MergeOutcome {}
+    record HeadMoved(String branch, CommitTimestamp head) implements MergeOutcome {
+        /** The outcome as the error of a request. */
+        public HedgerowException failure() {
+            return HedgerowException.of(
+                    Failure.PRECONDITION_FAILED,
+                    "The head of the branch %s is now %s; preview the merge again"
+                            .formatted(branch, head));
+        }
+    }
 }

@@ -15,9 +15,9 @@ class NodeHistoryTest {
     @TempDir private Path folder;
 
     /** Each change as its kind with the age before and after it. */
-    private static List<String> changes(List<Commit.NodeChange> commits) {
+    private static List<String> changes(List<Commit.Revision> commits) {
         return commits.stream()
-                .map(Commit.NodeChange::change)
+                .map(each -> (Change.OfNode) each.change())
                 .map(change ->
                         "%s %s → %s"
                                 .formatted(
@@ -39,15 +39,14 @@ class NodeHistoryTest {
             test.commit(test.noPerson("ann"));
             CommitTimestamp again = test.commit(test.person("ann", "age", 3)).commit();
 
-            List<Commit.NodeChange> all =
-                    test.graph.history(Branch.MAIN, ANN, Optional.empty(), 10);
+            List<Commit.Revision> all = test.graph.history(Branch.MAIN, ANN, Optional.empty(), 10);
             assertThat(changes(all))
                     .containsExactly(
                             "INSERTED none → 3",
                             "DELETED 2 → none",
                             "UPDATED 1 → 2",
                             "INSERTED none → 1");
-            assertThat(all).allMatch(Commit.NodeChange::complete);
+            assertThat(all).allMatch(Commit.Revision::complete);
             assertThat(all.getFirst().commit().id()).isEqualTo(again);
             assertThat(all.getLast().commit().id()).isEqualTo(first);
         }
@@ -59,8 +58,7 @@ class NodeHistoryTest {
             for (int age = 1; age <= 5; age++) {
                 test.commit(test.person("ann", "age", age));
             }
-            List<Commit.NodeChange> page =
-                    test.graph.history(Branch.MAIN, ANN, Optional.empty(), 2);
+            List<Commit.Revision> page = test.graph.history(Branch.MAIN, ANN, Optional.empty(), 2);
             Optional<CommitTimestamp> last = Optional.of(page.getLast().commit().id());
             assertThat(changes(page)).containsExactly("UPDATED 4 → 5", "UPDATED 3 → 4");
             assertThat(changes(test.graph.history(Branch.MAIN, ANN, last, 10)))

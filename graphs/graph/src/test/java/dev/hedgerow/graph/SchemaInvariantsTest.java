@@ -345,7 +345,7 @@ class SchemaInvariantsTest {
                         // a later entry is a change of the schema, which writes no row
                         assertThat(graph.history(branch, node.entity(), Optional.empty(), 99))
                                 .filteredOn(each ->
-                                        each.change()
+                                        ((Change.OfNode) each.change())
                                                 .after()
                                                 .map(Node::version)
                                                 .equals(Optional.of(each.commit().id())))

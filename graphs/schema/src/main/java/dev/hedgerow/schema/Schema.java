@@ -362,4 +362,17 @@ public final class Schema {
     public Schema asFirstVersion() {
         return PartNumbers.asFirstVersion(this);
     }
+
+    /**
+     * The node types that have other interfaces in another version, so that their nodes have other
+     * labels.
+     */
+    public List<NodeType> relabelledIn(Schema other) {
+        return nodes().stream()
+                .filter(type ->
+                        other.find(type.number()).orElse(type) instanceof NodeType then
+                                && !Set.copyOf(then.interfaces())
+                                        .equals(Set.copyOf(type.interfaces())))
+                .toList();
+    }
 }

@@ -8,6 +8,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,13 @@ final class ApplicationsTest {
 
     private static void run(String user, String... command)
             throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        assertThat(output(user, node.token(), new ProcessBuilder(command)))
+                .contains("all as expected");
+    }
+
+    private static String output(String user, String token, ProcessBuilder builder)
+            throws IOException, InterruptedException {
+        builder.redirectErrorStream(true);
         builder.environment()
                 .putAll(
                         Map.of(
@@ -70,11 +77,11 @@ final class ApplicationsTest {
                                 "NEO4J_USERNAME",
                                 user,
                                 "NEO4J_PASSWORD",
-                                node.token()));
+                                token));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output).contains("all as expected");
+        return output;
     }
 
     private static void python(String environment, String script, String user)
@@ -94,6 +101,35 @@ final class ApplicationsTest {
     void javaScriptWorks(String script) throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
         run(node.graph(script), "node", "js/%s.js".formatted(script));
+    }
+
+    @Test
+    void javaScriptOfTheGuideOpensAReviewWithOnlyItsDriver()
+            throws IOException, InterruptedException {
+        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
+        String guide = Files.readString(Repository.file("docs/how-to/versions/cypher.md"));
+        String script = guide.substring(guide.indexOf("```js") + 5, guide.lastIndexOf("```"));
+        String token =
+                node.command(
+                                "",
+                                "token",
+                                "create",
+                                "robin",
+                                "--right",
+                                "write",
+                                "--branches",
+                                "agent/")
+                        .out()
+                        .lines()
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(
+                        output(
+                                node.graph("shop"),
+                                token,
+                                new ProcessBuilder("node", "--input-type=module", "-e", script)
+                                        .directory(Path.of("js").toFile())))
+                .startsWith("created tea review rv_");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.GraphData.RelationshipSet;
 import dev.hedgerow.graph.EntityKey.EdgeKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
@@ -51,6 +52,19 @@ public final class ElementIds {
         return id.startsWith(type.name())
                 ? new Parser(id, type.name().length()).key(type, "[")
                 : null;
+    }
+
+    /** The key of the edge of a type that has an id, or null. */
+    public static @Nullable EdgeKey edge(EdgeType type, String id) {
+        var parser = new Parser(id, type.qualifiedName().length());
+        NodeKey from = id.startsWith(type.qualifiedName()) ? parser.key(type.from(), "[") : null;
+        NodeKey to = from == null ? null : parser.key(type.to(), "->[");
+        if (from == null || to == null) {
+            return null;
+        }
+        NodeKey own =
+                type.key().isEmpty() && !type.isMulti() ? NodeKey.of("") : parser.key(type, "[");
+        return own == null ? null : new EdgeKey(type.name(), from.key(), to.key(), own.key());
     }
 
     /**
@@ -108,13 +122,13 @@ public final class ElementIds {
             this.at = at;
         }
 
-        @Nullable NodeKey key(NodeType type, String opening) {
+        @Nullable NodeKey key(EntityType type, String opening) {
             int size = Math.max(1, type.key().size());
             var key = new ArrayList<Object>(size);
             for (int i = 0; i < size; i++) {
                 String text =
                         skip(i == 0 ? opening : " ") ? until(i == size - 1 ? ']' : ',') : null;
-                if (text != null && type.hasGeneratedId()) {
+                if (text != null && type.key().isEmpty()) {
                     key.add(text);
                 } else if (text != null
                         && Values.typed(type.key().get(i), text, "")

@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
+import dev.hedgerow.cypher.GraphHistory;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
@@ -84,7 +85,10 @@ public final class ReferenceEngine {
                         clock,
                         environment.random(),
                         new StatementContext(
-                                Dbms.NONE, new NestedQueries(Procedures.STANDARD), budget));
+                                Dbms.NONE,
+                                GraphHistory.NONE,
+                                new NestedQueries(Procedures.STANDARD),
+                                budget));
         Query query = CypherParser.parse(text, budget).statement().query();
         var last = (Clause.Return) query.parts().getFirst().clauses().getLast();
         List<String> columns =

@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.GraphHistory;
 import dev.hedgerow.cypher.IdleCpus;
 import dev.hedgerow.cypher.MemoryGraph;
 import dev.hedgerow.cypher.MemorySpill;
@@ -128,7 +129,10 @@ final class ResultComparison {
                         environment.clock(),
                         environment.random(),
                         new StatementContext(
-                                Dbms.NONE, new NestedQueries(Procedures.STANDARD), budget));
+                                Dbms.NONE,
+                                GraphHistory.NONE,
+                                new NestedQueries(Procedures.STANDARD),
+                                budget));
         try {
             Query parsed = CypherParser.parse(query.text(), budget).statement().query();
             var interpreter =

@@ -3,7 +3,6 @@ package dev.hedgerow.cypher.ast;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.search.IndexOptions;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +75,8 @@ public final class IndexConfig {
             Expression clause,
             Map<String, ? extends @Nullable Object> parameters) {
         IndexOptions options = rule.options();
-        for (Map.Entry<?, ?> option : map("OPTIONS", value(clause, parameters)).entrySet()) {
+        for (Map.Entry<?, ?> option :
+                map("OPTIONS", Definition.value(clause, parameters)).entrySet()) {
             String name = Keywords.lower(String.valueOf(option.getKey()));
             if (name.equals("indexconfig")) {
                 for (Map.Entry<?, ?> setting : map("indexConfig", option.getValue()).entrySet()) {
@@ -138,32 +138,6 @@ public final class IndexConfig {
             throw invalid(name + " is a map");
         }
         return map;
-    }
-
-    /** A command has no plan, so its options have only the forms that applications use. */
-    private static @Nullable Object value(
-            Expression expression, Map<String, ? extends @Nullable Object> parameters) {
-        return switch (expression) {
-            case Expression.Literal(Object value) -> value;
-            case Expression.Parameter(String name, Position at) -> {
-                if (!parameters.containsKey(name)) {
-                    throw CypherError.MISSING_PARAMETER.at(
-                            at, "The parameter $%s has no value.".formatted(name));
-                }
-                yield parameters.get(name);
-            }
-            case Expression.MapLiteral(Map<String, Expression> entries) -> {
-                var values = new LinkedHashMap<String, @Nullable Object>();
-                entries.forEach((name, entry) -> values.put(name, value(entry, parameters)));
-                yield values;
-            }
-            case Expression.FunctionCall call
-                    when call.name().equals("tointeger") && call.arguments().size() == 1 -> {
-                Object argument = value(call.arguments().getFirst(), parameters);
-                yield argument instanceof Number number ? (Object) number.longValue() : argument;
-            }
-            default -> throw invalid("write their values as literals or parameters");
-        };
     }
 
     private static RuntimeException invalid(String problem) {

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.function;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.cypher.GraphHistory;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,6 +14,7 @@ public final class StatementContext {
     private static final int DEPTH_MAX = 8;
 
     private final Dbms dbms;
+    private final GraphHistory history;
     private final NestedQuery.Factory queries;
     private final Budget budget;
     private final int depth;
@@ -22,16 +24,19 @@ public final class StatementContext {
     /**
      * @param budget of the whole statement
      */
-    public StatementContext(Dbms dbms, NestedQuery.Factory queries, Budget budget) {
-        this(dbms, queries, budget, null);
+    public StatementContext(
+            Dbms dbms, GraphHistory history, NestedQuery.Factory queries, Budget budget) {
+        this(dbms, history, queries, budget, null);
     }
 
     private StatementContext(
             Dbms dbms,
+            GraphHistory history,
             NestedQuery.Factory queries,
             Budget budget,
             @Nullable StatementContext outer) {
         this.dbms = dbms;
+        this.history = history;
         this.queries = queries;
         this.budget = budget;
         this.outer = outer;
@@ -40,6 +45,10 @@ public final class StatementContext {
 
     public Dbms dbms() {
         return dbms;
+    }
+
+    public GraphHistory history() {
+        return history;
     }
 
     public NestedQuery.Factory queries() {
@@ -52,7 +61,7 @@ public final class StatementContext {
             throw CypherError.UNSUPPORTED.of(
                     "Queries in strings are nested more than %d levels deep.".formatted(DEPTH_MAX));
         }
-        return new StatementContext(dbms, queries, budget, this);
+        return new StatementContext(dbms, history, queries, budget, this);
     }
 
     /**

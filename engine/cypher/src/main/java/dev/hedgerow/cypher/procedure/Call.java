@@ -86,6 +86,10 @@ public final class Call {
         void close();
     }
 
+    Procedure procedure() {
+        return procedure;
+    }
+
     /** What is around the graph. */
     public Dbms dbms() {
         return execution.context().statement().dbms();

@@ -27,7 +27,12 @@ public record Procedure(
         /**
          * The graph, in transactions of its own; see {@link dev.hedgerow.cypher.batch.BatchRunner}.
          */
-        BATCHES
+        BATCHES,
+        /**
+         * Branches and tags. The call is a {@link dev.hedgerow.cypher.SchemaRule.Command.Call},
+         * which the host executes.
+         */
+        DBMS
     }
 
     /** Whether it changes the version of the graph that its query reads. */

@@ -20,6 +20,7 @@ public interface Procedures {
                             DbmsProcedures.all(),
                             SearchProcedures.all(),
                             VectorProcedures.all(),
+                            VersionProcedures.all(),
                             List.of(EmbedProcedure.of(Embedder.NONE)),
                             Apoc.procedures())
                     .flatMap(List::stream)

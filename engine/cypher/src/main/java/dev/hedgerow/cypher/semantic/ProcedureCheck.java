@@ -53,6 +53,12 @@ final class ProcedureCheck {
                                                                 ? "; use "
                                                                         + insteadOfGds(call.name())
                                                                 : "")));
+        if (procedure.mode() == Procedure.Mode.DBMS) {
+            throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                    position,
+                    "%s is a statement of its own: only YIELD and a RETURN of its columns can follow it, and it cannot be in a string."
+                            .formatted(call.name()));
+        }
         modes.add(procedure.mode());
         arguments(call, procedure, variables, alone);
         checkIndex(call);

@@ -41,4 +41,7 @@ public interface Access {
 
     /** The other graphs and transactions, as far as the caller may see and change them. */
     Dbms.Catalog catalog();
+
+    /** The branches and reviews of a graph, as far as the caller may see and change them. */
+    VersionControl versionControl(Graph graph);
 }

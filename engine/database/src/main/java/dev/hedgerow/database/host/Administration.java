@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -44,6 +45,36 @@ public record Administration(Engine engine, Commands.Call call, Consumer<List<Co
     @Override
     public void change(List<Command> commands) {
         schema.accept(commands);
+    }
+
+    @Override
+    public void checkReadsHistory(boolean isOnlyBase) {
+        call.access().versionControl(call.graph()).checkRead();
+    }
+
+    @Override
+    public List<Review> reviews(Optional<String> before) {
+        return call.access().versionControl(call.graph()).reviews(before);
+    }
+
+    /** The same without the commands, and with nothing outside of the graph. */
+    Dbms withinGraph() {
+        return new Dbms() {
+            @Override
+            public String user() {
+                return Administration.this.user();
+            }
+
+            @Override
+            public void checkReadsHistory(boolean isOnlyBase) {
+                Administration.this.checkReadsHistory(isOnlyBase);
+            }
+
+            @Override
+            public List<Review> reviews(Optional<String> before) {
+                return Administration.this.reviews(before);
+            }
+        };
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Cancellation;
-import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
@@ -33,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * GraphTransaction} that asks its {@link Access} at each statement and at the commit.
  *
  * <p>After a failure, a transaction can only be closed. It has either writes, or commands for
- * indexes and constraints, or one command for a database. Its commands edit a pending schema, which
- * its statements see, and which becomes one commit.
+ * indexes and constraints, or one command for a database, or one call of a procedure that changes
+ * branches. Its commands edit a pending schema, which its statements see, and which becomes one
+ * commit.
  */
 public final class CheckedTransaction implements AutoCloseable {
     private static final int MESSAGE_MAX = 200;
@@ -46,7 +46,7 @@ public final class CheckedTransaction implements AutoCloseable {
     private static final String UNMIXED =
             "A transaction changes either rows, or indexes and constraints.";
     private static final String ALONE =
-            "A command that creates or drops a database must be the only statement of its transaction.";
+            "A command for databases, or a procedure that changes branches, must be the only statement of its transaction.";
 
     private final Engine engine;
     private final Access access;
@@ -60,6 +60,9 @@ public final class CheckedTransaction implements AutoCloseable {
     private Optional<Schema> pending = Optional.empty();
     private Command.@Nullable OfDatabase ofDatabase;
     private boolean hasStatement;
+
+    /** Whether a procedure has changed branches, which nothing undoes or denies any more. */
+    private volatile boolean hasCalled;
 
     private volatile @Nullable HedgerowException ended;
     private Optional<String> firstWrite = Optional.empty();
@@ -144,6 +147,7 @@ public final class CheckedTransaction implements AutoCloseable {
         this.graph = graph;
         this.at = at;
         this.settings = settings;
+        var dbms = new Administration(engine, call(), this::change);
         var kind =
                 settings.isAutoCommit()
                         ? GraphTransaction.Kind.AUTO_COMMIT
@@ -160,9 +164,7 @@ public final class CheckedTransaction implements AutoCloseable {
                                         settings.isSerializable(),
                                         access.account(),
                                         settings.cancellation(),
-                                        settings.allowsCommands()
-                                                ? new Administration(engine, call(), this::change)
-                                                : Dbms.only(access.origin().actor()),
+                                        settings.allowsCommands() ? dbms : dbms.withinGraph(),
                                         isRequest()
                                                 ? Behavior.OF_REQUEST
                                                 : settings.request().isPresent()
@@ -204,11 +206,16 @@ public final class CheckedTransaction implements AutoCloseable {
             // A statement keeps its graph from hibernating.
             var _ = engine.graphs().open(graph.entry());
         }
-        if (ofDatabase != null) {
+        if (ofDatabase != null || hasCalled) {
             throw forbidden(ALONE);
         }
         QueryStream stream = watched(() -> transaction.run(request, writes(request)));
         dependencies.add(stream.version().epoch());
+        if (stream.command().orElse(null) instanceof Command.Call procedure) {
+            return new Statement(
+                    stream.with(called(procedure, stream.answer().orElseThrow())),
+                    Optional.empty());
+        }
         Optional<Command> applied = stream.command().filter(this::begin);
         hasStatement = true;
         return new Statement(stream, applied);
@@ -218,6 +225,9 @@ public final class CheckedTransaction implements AutoCloseable {
     public QueryAnswer answer(QueryRequest request) {
         long begun = engine.environment().clock().nanos();
         QueryAnswer answer = watched(() -> transaction.answer(request, writes(request)));
+        if (answer.command().orElse(null) instanceof Command.Call procedure) {
+            return called(procedure, answer);
+        }
         var _ = answer.command().map(this::begin);
         if (engine.environment().clock().nanos() - begun > SHORT.toNanos()
                 && answer.committed().isEmpty()
@@ -252,19 +262,40 @@ public final class CheckedTransaction implements AutoCloseable {
         return new Commands.Call(access, graph, at, !settings.isReadOnly());
     }
 
-    /** Returns whether the command changes anything. */
-    private boolean begin(Command command) {
+    /**
+     * The call takes effect at once, also in an explicit transaction, because its row tells the
+     * outcome.
+     */
+    private QueryAnswer called(Command.Call procedure, QueryAnswer planned) {
+        requireCommands();
+        if (hasStatement) {
+            throw forbidden(ALONE);
+        }
+        List<@Nullable Object> row =
+                new VersionCommand(engine, call(), procedure).execute(_ -> check());
+        // A merge can delete the session's own branch.
+        hasCalled = true;
+        engine.watchdog().remove(this);
+        return planned.with(List.copyOf(procedure.columns().keySet()), row);
+    }
+
+    private void requireCommands() {
         if (!settings.allowsCommands()) {
             // Of stored queries, only a row that was written past the checks of saving has such a
             // text.
             throw settings.isAutoCommit()
                     ? HedgerowException.of(
                             Failure.FORBIDDEN,
-                            "A stored query cannot change indexes, constraints or databases")
+                            "A stored query cannot change indexes, constraints, branches or databases")
                     : HedgerowException.of(
                             Failure.INVALID_REQUEST,
-                            "This transaction cannot change indexes, constraints or databases. Run the statement as a query of its own.");
+                            "This transaction cannot change indexes, constraints, branches or databases. Run the statement as a query of its own.");
         }
+    }
+
+    /** Returns whether the command changes anything. */
+    private boolean begin(Command command) {
+        requireCommands();
         if (settings.isAutoCommit()) {
             return commands.execute(call(), command);
         }
@@ -318,6 +349,9 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** See {@link Dependencies#checkResult}. */
     public void checkResult() {
+        if (hasCalled) {
+            return;
+        }
         try {
             dependencies.checkResult();
         } catch (HedgerowException e) {
@@ -386,7 +420,7 @@ public final class CheckedTransaction implements AutoCloseable {
      * closed.
      */
     public Optional<HedgerowException> ended() {
-        return Optional.ofNullable(ended).map(this::reported);
+        return Optional.ofNullable(ended).filter(_ -> !hasCalled).map(this::reported);
     }
 
     /**

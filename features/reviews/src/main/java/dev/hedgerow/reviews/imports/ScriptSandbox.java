@@ -8,6 +8,7 @@ import dev.hedgerow.database.DatabaseOptions;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowWriter;
@@ -243,5 +244,11 @@ final class ScriptSandbox implements Access {
     @Override
     public Dbms.Catalog catalog() {
         throw Dbms.refused();
+    }
+
+    @Override
+    public VersionControl versionControl(Graph of) {
+        throw HedgerowException.of(
+                Failure.FORBIDDEN, "A script of an import has no branches and no history.");
     }
 }

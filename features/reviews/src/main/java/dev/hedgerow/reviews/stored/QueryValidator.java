@@ -46,7 +46,8 @@ final class QueryValidator {
                         new ViewAddress.Head(branch),
                         query.unbound().chargedTo(principal.account()));
         if (plan.type() == PreparedQuery.Type.SCHEMA) {
-            throw invalid("A stored query cannot change indexes, constraints or databases");
+            throw invalid(
+                    "A stored query cannot change indexes, constraints, branches or databases");
         }
         if (plan.isUpdate() != (query.kind() == Kind.MUTATION)) {
             throw invalid(

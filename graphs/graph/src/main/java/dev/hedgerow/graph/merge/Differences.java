@@ -7,7 +7,10 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.migration.SchemaHistory;
+import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -18,11 +21,14 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,65 +47,177 @@ public final class Differences {
             ViewAddress first, ViewAddress second, Difference.Selection selection) {
         try (var from = BranchSnapshot.open(graphContext, first);
                 var to = BranchSnapshot.open(graphContext, second)) {
-            CommitTimestamp common = MergeBase.commonUntil(from.lineage(), to.lineage());
-            RowMapper before = graphContext.rows(from.branch().schemaVersion());
-            RowMapper after = graphContext.rows(to.branch().schemaVersion());
-            var seen = new SeenRefs();
+            var pair = new Pair(from, to, false);
             var page = new ChangePage(selection);
             var tally = new Counts.Tally();
-            Predicate<Ref> look =
-                    ref -> {
-                        if (!seen.add(ref)) {
-                            return true;
-                        }
-                        if (page.hasMore() && seen.size() > History.KEYS_MAX) {
-                            return false;
-                        }
-                        History.refuseTooMany(seen.size());
-                        Side old = side(from, before, ref);
-                        change(ref, old, side(to, after, ref).aligned(ref, old))
-                                .ifPresent(change -> {
-                                    tally.add(change.key().type(), change.kind());
-                                    RowMapper rows = namer(ref, before, after);
-                                    page.add(ref, change.kind(), rows.schema(), () -> change);
-                                });
-                        return true;
-                    };
-            boolean counted =
-                    History.eachChangedSince(from.layers(), common, look)
-                            && History.eachChangedSince(to.layers(), common, look)
-                            && eachRedefined(from, to, look)
-                            && eachRedefined(to, from, look);
+            Ref ref = pair.nextRef();
+            for (;
+                    ref != null && !(page.hasMore() && pair.seen.size() > History.KEYS_MAX);
+                    ref = pair.nextRef()) {
+                History.refuseTooMany(pair.seen.size());
+                Change change = pair.compare(ref);
+                if (change != null) {
+                    tally.add(change.key().type(), change.kind());
+                    page.add(
+                            ref,
+                            change.kind(),
+                            namer(ref, pair.before, pair.after).schema(),
+                            () -> change);
+                }
+            }
             return new Difference(
                     from.layers().head(),
                     to.layers().head(),
                     tally.counts(),
-                    counted,
+                    ref == null,
                     page.changes(),
                     page.hasMore(),
                     page.next());
         }
     }
 
-    /**
-     * The rows of a view whose type was converted or dropped on the way, or has got a property with
-     * a filler: no log lists them.
-     */
-    private boolean eachRedefined(BranchSnapshot view, BranchSnapshot other, Predicate<Ref> more) {
-        Schema stored = graphContext.rows(other.branch().schemaVersion()).schema();
-        Schema own = graphContext.rows(view.branch().schemaVersion()).schema();
-        var types = new LinkedHashSet<>(graphContext.history().unreadable(stored, own));
-        Stream.<EntityType>concat(own.nodes().stream(), own.edges().stream())
-                .filter(type -> SchemaHistory.hasNewFiller(stored, type))
-                .forEach(types::add);
-        for (EntityType type : types) {
-            for (Entry entry : view.layers().scan(space -> space.rows(type))) {
-                if (!more.test(GraphKeys.ref(type, entry.key()))) {
-                    return false;
+    /** See {@link dev.hedgerow.graph.Graph#candidates}. */
+    public Change.Cursor candidates(ViewAddress first, ViewAddress second) {
+        var from = BranchSnapshot.open(graphContext, first);
+        try {
+            return new Pair(from, BranchSnapshot.open(graphContext, second), true);
+        } catch (RuntimeException e) {
+            from.close();
+            throw e;
+        }
+    }
+
+    /** Two views, and the rows that can differ between them. */
+    private final class Pair implements Change.Cursor {
+        private final BranchSnapshot from;
+        private final BranchSnapshot to;
+        private final RowMapper before;
+        private final RowMapper after;
+        private final SeenRefs seen = new SeenRefs();
+        private @Nullable Iterator<Ref> refs;
+
+        /** Whether names count, so that rows with equal stored values can differ. */
+        private final boolean byName;
+
+        Pair(BranchSnapshot from, BranchSnapshot to, boolean byName) {
+            this.from = from;
+            this.to = to;
+            this.byName = byName;
+            this.before = graphContext.rows(from.branch().schemaVersion());
+            this.after = graphContext.rows(to.branch().schemaVersion());
+        }
+
+        /** Each row once; null at the end. */
+        @Nullable Ref nextRef() {
+            if (refs == null) {
+                CommitTimestamp common = MergeBase.commonUntil(from.lineage(), to.lineage());
+                refs =
+                        flat(
+                                        List.of(
+                                                logged(from, common),
+                                                logged(to, common),
+                                                redefined(from, before.schema(), after.schema()),
+                                                redefined(to, after.schema(), before.schema())),
+                                        each -> each)
+                                .iterator();
+            }
+            while (refs.hasNext()) {
+                Ref ref = refs.next();
+                if (seen.add(ref)) {
+                    return ref;
                 }
             }
+            return null;
         }
-        return true;
+
+        /**
+         * The rows of a view whose type was converted or dropped on the way, or has got a property
+         * with a filler: no log lists them.
+         */
+        private Iterable<Ref> redefined(BranchSnapshot view, Schema own, Schema other) {
+            SchemaHistory history = graphContext.history();
+            var types = new LinkedHashSet<>(history.unreadable(other, own));
+            Stream.<EntityType>concat(own.nodes().stream(), own.edges().stream())
+                    .filter(type -> SchemaHistory.hasNewFiller(other, type))
+                    .forEach(types::add);
+            if (byName) {
+                types.addAll(history.redefined(own, other));
+                types.addAll(own.relabelledIn(other));
+            }
+            return flat(
+                    types,
+                    type ->
+                            flat(
+                                    view.layers().scan(space -> space.rows(type)),
+                                    entry -> List.of(GraphKeys.ref(type, entry.key()))));
+        }
+
+        @Nullable Change compare(Ref ref) {
+            Side old = side(from, before, ref);
+            Side now = side(to, after, ref).aligned(ref, old);
+            return Objects.equals(old.values(), now.values()) && (!byName || old.values() == null)
+                    ? null
+                    : change(ref, old, now);
+        }
+
+        @Override
+        public @Nullable Change next(Runnable step) {
+            for (Ref ref = nextRef(); ref != null; ref = nextRef()) {
+                step.run();
+                Change change = compare(ref);
+                if (change != null) {
+                    return change;
+                }
+            }
+            return null;
+        }
+
+        @Override
+        public void close() {
+            try (from) {
+                to.close();
+            }
+        }
+    }
+
+    /** The keys that the commits of a view have changed after a timestamp. */
+    private static Iterable<Ref> logged(BranchSnapshot view, CommitTimestamp after) {
+        return flat(
+                view.layers().layers().reversed(),
+                layer -> {
+                    BranchKeys space = layer.space();
+                    Iterable<List<ChangedKey>> chunks =
+                            flat(
+                                    layer.reader()
+                                            .appended(space.commit(after), after, space.log().to()),
+                                    commit ->
+                                            CommitCodec.changedChunks(
+                                                    layer.reader(), space, commit));
+                    return flat(chunks, chunk -> chunk.stream().map(ChangedKey::ref).toList());
+                });
+    }
+
+    /** The iterator of {@link Stream#flatMap} would buffer each inner sequence. */
+    private static <A, B> Iterable<B> flat(Iterable<A> outer, Function<A, Iterable<B>> inner) {
+        return () ->
+                new Iterator<>() {
+                    private final Iterator<A> rest = outer.iterator();
+                    private Iterator<B> current = Collections.emptyIterator();
+
+                    @Override
+                    public boolean hasNext() {
+                        while (!current.hasNext() && rest.hasNext()) {
+                            current = inner.apply(rest.next()).iterator();
+                        }
+                        return current.hasNext();
+                    }
+
+                    @Override
+                    public B next() {
+                        var _ = hasNext();
+                        return current.next();
+                    }
+                };
     }
 
     /** The row on one side; without an entry if it does not exist there. */
@@ -140,30 +258,26 @@ public final class Differences {
         return after.schema().find(ref.type()).isPresent() ? after : before;
     }
 
-    private static Optional<Change> change(Ref ref, Side before, Side after) {
-        if (Objects.equals(before.values(), after.values())) {
-            return Optional.empty();
-        }
+    private static Change change(Ref ref, Side before, Side after) {
         Change.Kind kind =
                 before.entry().isEmpty()
                         ? Change.Kind.INSERTED
                         : after.entry().isEmpty() ? Change.Kind.DELETED : Change.Kind.UPDATED;
 
         RowMapper rowMapper = namer(ref, before.rows(), after.rows());
-        return Optional.of(
-                switch (ref) {
-                    case NodeRef node ->
-                            new Change.OfNode(
-                                    kind,
-                                    rowMapper.key(node),
-                                    before.entry().map(entry -> before.rows().node(node, entry)),
-                                    after.entry().map(entry -> rowMapper.node(node, entry)));
-                    case EdgeRef edge ->
-                            new Change.OfEdge(
-                                    kind,
-                                    rowMapper.key(edge),
-                                    before.entry().map(entry -> before.rows().edge(edge, entry)),
-                                    after.entry().map(entry -> rowMapper.edge(edge, entry)));
-                });
+        return switch (ref) {
+            case NodeRef node ->
+                    new Change.OfNode(
+                            kind,
+                            rowMapper.key(node),
+                            before.entry().map(entry -> before.rows().node(node, entry)),
+                            after.entry().map(entry -> rowMapper.node(node, entry)));
+            case EdgeRef edge ->
+                    new Change.OfEdge(
+                            kind,
+                            rowMapper.key(edge),
+                            before.entry().map(entry -> before.rows().edge(edge, entry)),
+                            after.entry().map(entry -> rowMapper.edge(edge, entry)));
+        };
     }
 }

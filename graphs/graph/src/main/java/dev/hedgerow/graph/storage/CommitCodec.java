@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -157,29 +159,38 @@ public final class CommitCodec {
      */
     public static boolean changed(
             Reader reader, BranchKeys space, Entry entry, Predicate<ChangedKey> more) {
+        for (List<ChangedKey> chunk : changedChunks(reader, space, entry)) {
+            if (!chunk.stream().allMatch(more)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The same keys in chunks, which are read on demand because each is large. */
+    public static Iterable<List<ChangedKey>> changedChunks(
+            Reader reader, BranchKeys space, Entry entry) {
         return switch (entry.tuple().get(CHANGES)) {
-            case byte[] inline -> decode(inline).stream().allMatch(more);
-            case CommitTimestamp load -> chunks(reader, space.chunks(load), more);
-            case null -> chunks(reader, space.chunks(stamp(entry.key())), more);
+            case byte[] inline -> List.of(decode(inline));
+            case CommitTimestamp load -> chunks(reader, space.chunks(load));
+            case null -> chunks(reader, space.chunks(stamp(entry.key())));
             default ->
                     throw HedgerowException.of(
                             Failure.CORRUPT, "The log entry %s is damaged".formatted(entry.key()));
         };
     }
 
-    /** Reads chunk by chunk, because each is large. */
-    private static boolean chunks(Reader reader, KeyRange range, Predicate<ChangedKey> more) {
-        KeyRange rest = range;
-        while (true) {
-            List<Entry> next = reader.scan(rest, 1, Reader.Direction.ASCENDING);
-            if (next.isEmpty()) {
-                return true;
-            }
-            if (!decode(next.getFirst().tuple().bytes(0)).stream().allMatch(more)) {
-                return false;
-            }
-            rest = rest.after(next.getFirst().key());
-        }
+    /** One chunk is in memory at a time. */
+    private static Iterable<List<ChangedKey>> chunks(Reader reader, KeyRange range) {
+        Function<KeyRange, List<Entry>> first =
+                rest -> reader.scan(rest, 1, Reader.Direction.ASCENDING);
+        return () ->
+                Stream.iterate(
+                                first.apply(range),
+                                next -> !next.isEmpty(),
+                                last -> first.apply(range.after(last.getFirst().key())))
+                        .map(next -> decode(next.getFirst().tuple().bytes(0)))
+                        .iterator();
     }
 
     /** Encodes changed keys in chunks of about {@link #CHUNK_BYTES}. */

@@ -53,7 +53,7 @@ final class Summaries {
                                             : "constraints-added";
                             case Command.Drop drop ->
                                     drop.isIndex() ? "indexes-removed" : "constraints-removed";
-                            case Command.OfDatabase _ -> "system-updates";
+                            case Command.OfDatabase _, Command.Call _ -> "system-updates";
                         },
                         1L));
         statistics.put(

@@ -75,6 +75,7 @@ final class BoltClusterTest {
     void membersShareTransactionsAndLocks() throws Exception {
         everyMemberListsAndTerminatesTheTransactionsOfAll();
         anyMemberTakesTheRequestsOfATransactionOverHttp();
+        everyMemberBranchesAndMerges();
         oneMemberHasTheLocksOfAGraphAndAnotherTakesOver();
     }
 
@@ -181,6 +182,17 @@ final class BoltClusterTest {
             assertThat(session.run("UNWIND range(1, 5000) AS i RETURN i").list()).hasSize(5_000);
             assertThat(code(() -> rows(session, "RETURN 1 / 0")))
                     .isEqualTo("ClientError.Statement.ArithmeticError");
+        }
+    }
+
+    private void everyMemberBranchesAndMerges() {
+        String token = members.getFirst().token();
+        for (int member = 0; member < members.size(); member++) {
+            Driver driver = drivers.connect(ports.get(member), "balanced", token);
+            rows(driver, "CALL hedgerow.branch.create('b%d')".formatted(member));
+            var _ = members.get(member).cypher(token, "balanced", "b" + member, "CREATE ()");
+            assertThat(rows(driver, "CALL hedgerow.merge('b%d') YIELD outcome".formatted(member)))
+                    .contains("merged");
         }
     }
 }

@@ -58,6 +58,10 @@ final class HostileAgentTest {
     private String reviewer = "";
     private String graph = "";
     private boolean isOpen;
+
+    /** Whether a check on changes forbids every change of {@code text}. */
+    private boolean isGuarded;
+
     private int serial;
     private int merged;
 
@@ -96,7 +100,8 @@ final class HostileAgentTest {
         merged = 0;
         int graphs = Scale.of(20, 2);
         try {
-            for (int round = 0; round < graphs; round++) {
+            for (int round = 0; round <= graphs; round++) {
+                isGuarded = round % 3 == 2;
                 create();
                 for (int step = 0; step < 30; step++) {
                     switch (random.nextInt(10)) {
@@ -127,6 +132,18 @@ final class HostileAgentTest {
                         server.token(),
                         "main",
                         "UNWIND range(10, 33) AS i CREATE (a:Account {k: 'a' + i, admin: i % 2 = 0, text: 't', n: i})-[:R {k: 'r' + i}]->(a)"));
+        if (isGuarded) {
+            ok(
+                    server.ask(
+                            server.token(),
+                            "PUT",
+                            graph + "/queries/guard",
+                            Map.of(
+                                    "kind",
+                                    "check",
+                                    "cypher",
+                                    "CALL hedgerow.changes() YIELD changed WHERE 'text' IN changed RETURN 1")));
+        }
         ok(server.ask(server.token(), "PUT", graph + "/branches/main", Map.of("protected", true)));
     }
 
@@ -313,6 +330,11 @@ final class HostileAgentTest {
                 }
             }
         }
+        if (isGuarded && effect.get("violations").isEmpty()) {
+            assertThat(effect.get("failedChecks").isEmpty())
+                    .as("the check on %s", effect)
+                    .isEqualTo(rows.values().stream().noneMatch(row -> row.containsKey("text")));
+        }
         return new Shown(
                 effect, rows, effect.get("schema").valueStream().map(JsonNode::toString).toList());
     }
@@ -459,6 +481,7 @@ final class HostileAgentTest {
                                 after.getOrDefault(key, Map.of()))));
         changed.values().removeIf(Map::isEmpty);
         assertThat(changed).as("the difference of the target").isEqualTo(seen.rows());
+        assertThat(changed.values()).noneMatch(row -> isGuarded && row.containsKey("text"));
         merged += changed.isEmpty() ? 0 : 1;
     }
 

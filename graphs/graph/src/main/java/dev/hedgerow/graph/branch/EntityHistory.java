@@ -2,23 +2,28 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
-import dev.hedgerow.graph.Commit.NodeChange;
+import dev.hedgerow.graph.Commit.Revision;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.merge.VersionVector;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -26,14 +31,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of one node. A row has the commit that wrote it, so the state before it is read just
- * before that commit. Only the deletion of a node has no row, and is searched in the log. A schema
- * change that gives the node a default, or converts, renames or drops a value, is a change too.
+ * The changes of one node or edge. A row has the commit that wrote it, so the state before it is
+ * read just before that commit. Only a deletion has no row, and is searched in the log. A schema
+ * change that gives it a default, or converts, renames or drops a value, is a change too.
  *
  * <p>A merge writes the rows of the merged branch again. The changes that it contains are those on
  * the merged branch which the target did not contain before it.
  */
-public final class NodeHistory {
+public final class EntityHistory {
     /** Most commits that are searched for one deletion. */
     private static final int SEARCHED_MAX = 10_000;
 
@@ -47,31 +52,31 @@ public final class NodeHistory {
 
     private final GraphContext graphContext;
 
-    public NodeHistory(GraphContext graphContext) {
+    public EntityHistory(GraphContext graphContext) {
         this.graphContext = graphContext;
     }
 
     /** See {@link dev.hedgerow.graph.Graph#history}. */
-    public List<NodeChange> of(
-            String branch, NodeKey node, Optional<CommitTimestamp> before, int limit) {
+    public List<Revision> of(
+            String branch, EntityKey entity, Optional<CommitTimestamp> before, int limit) {
         var timeline = BranchTimeline.of(graphContext, branch);
         Subject key;
         try (var head = timeline.at(CommitTimestamp.MAX)) {
             key =
                     new Subject(
-                            node,
-                            graphContext
-                                    .rows(head.branch().schemaVersion())
-                                    .schema()
-                                    .node(node.type())
-                                    .map(NodeType::number));
+                            entity,
+                            Subject.type(
+                                            graphContext
+                                                    .rows(head.branch().schemaVersion())
+                                                    .schema(),
+                                            entity)
+                                    .map(EntityType::number));
         }
-        var changes = new ArrayList<NodeChange>();
-        for (NodeChange change : new Walk(timeline, key, _ -> false).before(before, limit)) {
+        var changes = new ArrayList<Revision>();
+        for (Revision change : new Walk(timeline, key, _ -> false).before(before, limit)) {
             var known = VersionVector.none();
-            List<NodeChange> merged = merged(timeline, key, change, known, 0).orElse(List.of());
-            changes.add(
-                    new NodeChange(change.commit(), change.change(), change.complete(), merged));
+            List<Revision> merged = merged(timeline, key, change, known, 0).orElse(List.of());
+            changes.add(new Revision(change.commit(), change.change(), change.complete(), merged));
         }
         return changes;
     }
@@ -80,8 +85,8 @@ public final class NodeHistory {
      * The changes that a merge contains, without those that were known. Empty if the store no
      * longer keeps them, and for a commit that is no merge.
      */
-    private Optional<List<NodeChange>> merged(
-            BranchTimeline into, Subject key, NodeChange change, VersionVector known, int depth) {
+    private Optional<List<Revision>> merged(
+            BranchTimeline into, Subject key, Revision change, VersionVector known, int depth) {
         CommitTimestamp merge = change.commit().id();
         Optional<CommitTimestamp> parent = change.commit().mergeParent();
         if (parent.isEmpty() || depth == DEPTH_MAX) {
@@ -99,8 +104,8 @@ public final class NodeHistory {
                                     .filter(each -> each.name().equals(commit.branch()))
                                     .noneMatch(each ->
                                             commit.id().isAfter(contained.of(each.branch())));
-            var changes = new ArrayList<NodeChange>();
-            for (NodeChange each :
+            var changes = new ArrayList<Revision>();
+            for (Revision each :
                     new Walk(timeline, key, isKnown)
                             .before(Optional.of(parent.get().next()), MERGED_MAX)) {
                 merged(timeline, key, each, contained, depth + 1)
@@ -122,21 +127,50 @@ public final class NodeHistory {
     /**
      * @param number of the type at the head. An earlier type of the same name can have another key.
      */
-    private record Subject(NodeKey node, Optional<Integer> number) {
+    private record Subject(EntityKey entity, Optional<Integer> number) {
+        static Optional<EntityType> type(Schema schema, EntityKey key) {
+            return key instanceof NodeKey
+                    ? schema.node(key.type()).map(EntityType.class::cast)
+                    : schema.edge(key.type()).map(EntityType.class::cast);
+        }
+
         /** The key in a schema, where the type can have an earlier name. */
-        Optional<NodeKey> in(Schema schema) {
+        Optional<EntityKey> in(Schema schema) {
             return number.<EntityType>flatMap(schema::find)
-                    .or(() -> schema.node(node.type()).filter(_ -> number.isEmpty()))
-                    .map(type -> new NodeKey(type.name(), node.key()));
+                    .or(() -> type(schema, entity).filter(_ -> number.isEmpty()))
+                    .map(type ->
+                            entity instanceof EntityKey.EdgeKey edge
+                                    ? new EntityKey.EdgeKey(
+                                            type.name(), edge.from(), edge.to(), edge.key())
+                                    : new NodeKey(type.name(), ((NodeKey) entity).key()));
         }
     }
 
-    /** The node at a time. */
+    /** What the walk needs of a {@link Node} or an {@link Edge}. */
+    private record Row(
+            Object entity,
+            EntityType type,
+            Map<String, @Nullable Object> properties,
+            CommitTimestamp version) {
+        /** A page can have hundreds of versions of a large row, so each is charged. */
+        static Row of(RowMapper rows, Ref ref, Entry entry) {
+            if (ref instanceof Ref.EdgeRef key) {
+                Edge edge = rows.edge(key, entry);
+                Sizes.charge(Sizes.of(edge.values()));
+                return new Row(edge, edge.type(), edge.properties(), edge.version());
+            }
+            Node node = rows.node((Ref.NodeRef) ref, entry);
+            Sizes.charge(Sizes.of(node.values()));
+            return new Row(node, node.type(), node.properties(), node.version());
+        }
+    }
+
+    /** The entity at a time. */
     private sealed interface State {
         /**
          * @param changed see {@link History#lastChange}
          */
-        record Present(Node node, Commit changed) implements State {}
+        record Present(Row row, Commit changed) implements State {}
 
         record Absent() implements State {}
 
@@ -144,10 +178,10 @@ public final class NodeHistory {
         record Gone() implements State {}
     }
 
-    /** A commit that deleted the node, which was there before. */
-    private record Deletion(NodeChange change, State.Present before) {}
+    /** A commit that deleted the entity, which was there before. */
+    private record Deletion(Revision change, State.Present before) {}
 
-    /** The changes of a node on one branch, from the newest to the first that is known. */
+    /** The changes of an entity on one branch, from the newest to the first that is known. */
     private final class Walk {
         private final BranchTimeline timeline;
         private final Subject key;
@@ -159,23 +193,23 @@ public final class NodeHistory {
             this.isKnown = isKnown;
         }
 
-        List<NodeChange> before(Optional<CommitTimestamp> before, int limit) {
-            var changes = new ArrayList<NodeChange>();
-            CommitTimestamp at = before.map(NodeHistory::previous).orElse(CommitTimestamp.MAX);
+        List<Revision> before(Optional<CommitTimestamp> before, int limit) {
+            var changes = new ArrayList<Revision>();
+            CommitTimestamp at = before.map(EntityHistory::previous).orElse(CommitTimestamp.MAX);
             State state = read(at);
             while (changes.size() < limit) {
                 switch (state) {
                     case State.Gone _ -> {
                         return changes;
                     }
-                    case State.Present(Node node, Commit commit) -> {
+                    case State.Present(Row row, Commit commit) -> {
                         if (isKnown.test(commit)) {
                             return changes;
                         }
                         at = previous(commit.id());
                         state = read(at);
-                        if (commit.id().equals(node.version()) || !readsAlike(state, node)) {
-                            changes.add(written(commit, node, state));
+                        if (commit.id().equals(row.version()) || !readsAlike(state, row)) {
+                            changes.add(written(commit, row, state));
                         }
                     }
                     case State.Absent _ -> {
@@ -192,52 +226,58 @@ public final class NodeHistory {
             return changes;
         }
 
-        private NodeChange written(Commit commit, Node node, State before) {
-            Optional<Node> old =
-                    before instanceof State.Present(Node present, _)
-                            ? Optional.of(present)
-                            : Optional.empty();
-            var kind = before instanceof State.Absent ? Change.Kind.INSERTED : Change.Kind.UPDATED;
-            return new NodeChange(
-                    commit,
-                    new Change.OfNode(kind, node.entity(), old, Optional.of(node)),
-                    !(before instanceof State.Gone),
-                    List.of());
+        private Revision written(Commit commit, Row row, State before) {
+            Change change =
+                    Change.between(
+                            before instanceof State.Present(Row old, _) ? old.entity() : null,
+                            row.entity());
+            if (!(before instanceof State.Gone)) {
+                return new Revision(commit, change, true, List.of());
+            }
+            Change updated =
+                    switch (change) {
+                        case Change.OfNode node ->
+                                new Change.OfNode(
+                                        Change.Kind.UPDATED,
+                                        node.key(),
+                                        node.before(),
+                                        node.after());
+                        case Change.OfEdge edge ->
+                                new Change.OfEdge(
+                                        Change.Kind.UPDATED,
+                                        edge.key(),
+                                        edge.before(),
+                                        edge.after());
+                    };
+            return new Revision(commit, updated, false, List.of());
         }
 
-        private static boolean readsAlike(State before, Node node) {
-            return before instanceof State.Present(Node old, _)
-                    && old.type().name().equals(node.type().name())
-                    && Stream.of(old, node)
+        private static boolean readsAlike(State before, Row row) {
+            return before instanceof State.Present(Row old, _)
+                    && old.type().declaredName().equals(row.type().declaredName())
+                    && Stream.of(old, row)
                             .flatMap(each -> each.properties().keySet().stream())
                             .allMatch(name ->
                                     Objects.equals(
                                             old.properties().get(name),
-                                            node.properties().get(name)));
-        }
-
-        /** A page can have hundreds of versions of a large node. */
-        private static Node charged(Node node) {
-            Sizes.charge(Sizes.of(node.values()));
-            return node;
+                                            row.properties().get(name)));
         }
 
         private State read(CommitTimestamp at) {
             try (var open = timeline.at(at)) {
                 var rows = graphContext.rows(open.branch().schemaVersion());
-                Optional<NodeKey> then = key.in(rows.schema());
+                Optional<EntityKey> then = key.in(rows.schema());
                 if (then.isEmpty()) {
                     return new State.Absent();
                 }
                 var ref = new KeyParser(rows).ref(then.get());
                 return open.layers()
-                        .get(space -> space.node(ref))
-                        .map(entry -> charged(rows.node(ref, entry)))
-                        .<State>map(node ->
+                        .get(space -> space.row(ref))
+                        .map(entry -> Row.of(rows, ref, entry))
+                        .<State>map(row ->
                                 new State.Present(
-                                        node,
-                                        History.lastChange(
-                                                graphContext, open, ref, node.version())))
+                                        row,
+                                        History.lastChange(graphContext, open, ref, row.version())))
                         .orElseGet(State.Absent::new);
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.HISTORY_GONE) {
@@ -247,7 +287,7 @@ public final class NodeHistory {
             }
         }
 
-        /** The newest deletion up to a time at which the node does not exist. */
+        /** The newest deletion up to a time at which the entity does not exist. */
         private @Nullable Deletion deletion(CommitTimestamp at) {
             Optional<CommitTimestamp> before =
                     at.equals(CommitTimestamp.MAX) ? Optional.empty() : Optional.of(at.next());
@@ -257,26 +297,20 @@ public final class NodeHistory {
                     if (isKnown.test(commit)) {
                         return null;
                     }
-                    if (commit.counts().of(key.node().type()).deleted() == 0) {
+                    if (commit.counts().of(key.entity().type()).deleted() == 0) {
                         continue;
                     }
                     switch (read(previous(commit.id()))) {
                         case State.Present present -> {
-                            Node node = present.node();
-                            var change =
-                                    new Change.OfNode(
-                                            Change.Kind.DELETED,
-                                            node.entity(),
-                                            Optional.of(node),
-                                            Optional.empty());
+                            Change change = Change.between(present.row().entity(), null);
                             return new Deletion(
-                                    new NodeChange(commit, change, true, List.of()), present);
+                                    new Revision(commit, change, true, List.of()), present);
                         }
                         case State.Gone _ -> {
                             return null;
                         }
                         case State.Absent _ -> {
-                            // another node was deleted
+                            // another one was deleted
                         }
                     }
                 }

@@ -1,0 +1,383 @@
+package dev.hedgerow.query;
+
+import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.columns.VisibleChanges;
+import dev.hedgerow.columns.table.Rows;
+import dev.hedgerow.cypher.GraphHistory;
+import dev.hedgerow.cypher.GraphHistory.Ends;
+import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Commit.Revision;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The history of a graph as one statement sees it. It ends at the statement's commit, and the name
+ * of a branch means its release, as for every reader.
+ *
+ * <p>Committed versions are compared like {@link Graph#diff}, and the changes of a previewed merge
+ * are those that its review shows.
+ *
+ * @param version that the statement reads; the uncommitted writes of its transaction have no
+ *     history yet
+ */
+record QueryHistory(Call call, GraphVersion version, Releases releases, WorkScheduler scheduler)
+        implements GraphHistory {
+    private static final int PAGE = 256;
+
+    /** Each revision has two states of a row, and those of the commits that it has merged. */
+    private static final int REVISIONS = 16;
+
+    private Graph graph() {
+        return call.graph();
+    }
+
+    /** Reads the store without a CPU slot. The rows that it decodes count until the work ends. */
+    private <T> T read(ResourceAccount account, Supplier<T> work) {
+        account.checkpoint();
+        return account.offCpu(() ->
+                scheduler.runWithoutSlot(
+                        new WorkScheduler.Job(call.request().owner()),
+                        memory -> memory.bind(work)));
+    }
+
+    private ViewAddress.AtTimestamp exactly(ViewAddress at, CommitTimestamp commit) {
+        try (GraphView view = graph().view(at, commit)) {
+            return view.address();
+        }
+    }
+
+    /** The statement's commit; for the preview of a merge, that of the target. */
+    private ViewAddress.AtTimestamp own() {
+        Comparison.Versions pair = call.pair().get();
+        return pair != null
+                ? exactly(pair.source().to(), version.commit())
+                : releases.read(graph(), call.at(), at -> exactly(at, version.commit()));
+    }
+
+    private ViewAddress resolve(Object view) {
+        if (view instanceof Instant time) {
+            ViewAddress.AtTimestamp own = own();
+            return time.isBefore(version.commit().instant())
+                    ? new ViewAddress.AtTime(own.branch(), time)
+                    : own;
+        }
+        try (GraphView open = releases.view(graph(), ViewAddress.parse((String) view))) {
+            return open.address();
+        }
+    }
+
+    @Override
+    public Rows<Change> changes(ResourceAccount account) {
+        Comparison.Versions pair = call.pair().get();
+        return toVersion(
+                pair == null ? mergeBase() : exactly(pair.source().from(), pair.fromCommit()),
+                account);
+    }
+
+    private ViewAddress mergeBase() {
+        if (!(call.at() instanceof ViewAddress.Head(String branch))
+                || graph().findBranch(branch).isEmpty()) {
+            throw noBase("'%s' is no branch".formatted(call.at()));
+        }
+        Optional<String> parent = graph().branch(branch).parent();
+        if (parent.isEmpty()) {
+            return own();
+        }
+        ViewAddress base =
+                parent.filter(name -> graph().findBranch(name).isPresent())
+                        .flatMap(name -> graph().mergeBase(branch, name))
+                        .orElseThrow(() ->
+                                noBase(
+                                        "no single commit is the merge base of '%s' and its parent"
+                                                .formatted(branch)));
+        try (GraphView view = graph().view(base)) {
+            if (!view.commit().isAfter(version.commit())) {
+                return base;
+            }
+            // A release, or a concurrent merge, has left the statement behind the base.
+            if (view.address().branch().equals(branch)) {
+                return own();
+            }
+        }
+        throw noBase(
+                "'%s' has merged its parent after the commit that the query reads"
+                        .formatted(branch));
+    }
+
+    private static HedgerowException noBase(String reason) {
+        return HedgerowException.of(
+                Failure.WRONG_STATE,
+                "hedgerow.changes() has no base, because %s. Name one with hedgerow.diff."
+                        .formatted(reason));
+    }
+
+    @Override
+    public Rows<Change> diff(Object from, Optional<Object> to, ResourceAccount account) {
+        return to.isPresent()
+                ? new Changes(resolve(from), resolve(to.get()), new LinkedHashMap<>(), account)
+                : toVersion(resolve(from), account);
+    }
+
+    private Rows<Change> toVersion(ViewAddress from, ResourceAccount account) {
+        ViewAddress own = own();
+        Comparison.Versions pair = call.pair().get();
+        SequencedMap<String, Change> merged =
+                pair == null || pair.merge().isEmpty()
+                        ? new LinkedHashMap<>()
+                        : read(
+                                account,
+                                () ->
+                                        previewed(
+                                                pair.source().merge().orElseThrow(),
+                                                pair.merge().get(),
+                                                own,
+                                                account));
+        return new Changes(from, own, merged, account);
+    }
+
+    /**
+     * The changes of a merge by their {@link Change#earlierId}. Like the result of the merge, they
+     * must fit into memory.
+     */
+    private SequencedMap<String, Change> previewed(
+            MergeRequest request,
+            MergePreview wanted,
+            ViewAddress target,
+            ResourceAccount account) {
+        var changes = new LinkedHashMap<String, Change>();
+        ResourceAccount memory = ResourceAccount.current();
+        Consumer<Change> add =
+                change -> {
+                    account.checkpoint();
+                    memory.reserve(bytes(change));
+                    changes.putIfAbsent(change.earlierId(), change);
+                };
+        var page =
+                MergePreview.Page.visiting((_, change, _) ->
+                        VisibleChanges.of(change, version.schema().isOpen()).ifPresent(add));
+        if (!graph().previewMerge(request, page, wanted.into()).from().equals(wanted.from())) {
+            // The merged branch has got another commit.
+            changes.clear();
+            var _ =
+                    graph().previewMerge(
+                                    request.part(
+                                            Optional.of(MergeRequest.Part.upTo(wanted.from()))),
+                                    page,
+                                    wanted.into());
+        }
+        try (GraphView view = graph().view(target)) {
+            for (NodeType type : view.schema().relabelledIn(wanted.schema())) {
+                EntityType next = wanted.schema().find(type.number()).orElseThrow();
+                view.nodes(type).forEach(node -> add.accept(VisibleChanges.relabelled(node, next)));
+            }
+        }
+        return changes;
+    }
+
+    private static long bytes(Change change) {
+        return 400
+                + Stream.concat(change.before().stream(), change.after().stream())
+                        .mapToLong(state -> ValueSizes.of(state.properties()))
+                        .sum();
+    }
+
+    /** The changes between two committed versions, followed by those of a merge into the second. */
+    private final class Changes implements Rows<Change> {
+        private final dev.hedgerow.graph.Change.Cursor committed;
+        private final SequencedMap<String, Change> merged;
+        private final ResourceAccount account;
+        private long bytes;
+
+        Changes(
+                ViewAddress from,
+                ViewAddress to,
+                SequencedMap<String, Change> merged,
+                ResourceAccount account) {
+            this.merged = merged;
+            this.account = account;
+            reserve(merged.values().stream().mapToLong(QueryHistory::bytes).sum());
+            this.committed = graph().candidates(from, to);
+        }
+
+        private void reserve(long more) {
+            account.checkpoint();
+            account.reserve(more);
+            bytes += more;
+        }
+
+        @Override
+        public @Nullable Change next() {
+            while (true) {
+                var stored =
+                        committed.next(() -> reserve(dev.hedgerow.graph.Change.Cursor.ROW_BYTES));
+                if (stored == null && merged.isEmpty()) {
+                    return null;
+                }
+                Optional<Change> change =
+                        stored == null
+                                ? Optional.of(merged.pollFirstEntry().getValue())
+                                : VisibleChanges.of(stored, version.schema().isOpen())
+                                        .map(this::withMerge);
+                if (change.filter(Change::isVisible).isPresent()) {
+                    return change.get();
+                }
+            }
+        }
+
+        private Change withMerge(Change change) {
+            Change later = merged.remove(change.id());
+            return later == null ? change : change.then(later);
+        }
+
+        @Override
+        public void close() {
+            committed.close();
+            account.release(bytes);
+        }
+    }
+
+    @Override
+    public Rows<Revision> history(String elementId, Optional<Ends> ends, ResourceAccount account) {
+        ViewAddress.AtTimestamp own = own();
+        Optional<EntityKey> key =
+                VisibleChanges.key(version.schema(), elementId, ends)
+                        .map(each ->
+                                version.schema().isOpen() && ends.isEmpty()
+                                        ? orDeletedEdge(own, (EntityKey.NodeKey) each, account)
+                                        : each);
+        return Rows.paged(last ->
+                key.isEmpty() || last.filter(each -> !each.isComplete()).isPresent()
+                        ? List.of()
+                        : read(
+                                account,
+                                () ->
+                                        graph()
+                                                .history(
+                                                        own.branch(),
+                                                        key.get(),
+                                                        before(last.map(Revision::commit)),
+                                                        REVISIONS)
+                                                .stream()
+                                                .flatMap(each -> revision(each).stream())
+                                                .toList()));
+    }
+
+    /**
+     * The id of an open graph's relationship does not name its ends, so only the log has the key of
+     * a deleted one.
+     */
+    private EntityKey orDeletedEdge(
+            ViewAddress.AtTimestamp own, EntityKey.NodeKey node, ResourceAccount account) {
+        try (GraphView view = graph().view(own)) {
+            if (view.node(node).isPresent()
+                    || !read(
+                                    account,
+                                    () ->
+                                            graph().history(
+                                                            own.branch(),
+                                                            node,
+                                                            before(Optional.empty()),
+                                                            1))
+                            .isEmpty()) {
+                return node;
+            }
+            return view.findChangedSince(
+                            CommitTimestamp.ZERO,
+                            key -> {
+                                account.checkpoint();
+                                return key instanceof EntityKey.EdgeKey edge
+                                        && edge.key().getLast().equals(node.key().getFirst());
+                            })
+                    .orElse(node);
+        }
+    }
+
+    private Optional<Revision> revision(dev.hedgerow.graph.Commit.Revision stored) {
+        return VisibleChanges.of(stored.change(), version.schema().isOpen())
+                .map(change ->
+                        new Revision(
+                                commit(stored.commit()),
+                                change,
+                                stored.complete(),
+                                stored.merged().stream()
+                                        .map(each -> commit(each.commit()))
+                                        .toList()));
+    }
+
+    private Optional<CommitTimestamp> before(Optional<Commit> last) {
+        return last.isPresent()
+                ? CommitTimestamp.parse(last.get().id())
+                : Optional.of(version.commit().next());
+    }
+
+    private static Commit commit(dev.hedgerow.graph.Commit stored) {
+        return new Commit(stored.id().toString(), stored.time(), stored.actor(), stored.message());
+    }
+
+    @Override
+    public Rows<Commit> log(ResourceAccount account) {
+        String branch = own().branch();
+        return Rows.paged(last ->
+                read(
+                        account,
+                        () ->
+                                graph().log(branch, before(last), PAGE).stream()
+                                        .map(QueryHistory::commit)
+                                        .toList()));
+    }
+
+    @Override
+    public Rows<Branch> branches(ResourceAccount account) {
+        return Rows.paged(last ->
+                read(
+                        account,
+                        () ->
+                                graph().branches(last.map(Branch::name), PAGE).stream()
+                                        .flatMap(each -> branch(each).stream())
+                                        .toList()));
+    }
+
+    /** Empty if it was deleted meanwhile. */
+    private Optional<Branch> branch(dev.hedgerow.graph.Branch stored) {
+        try {
+            CommitTimestamp head =
+                    releases.find(graph(), stored.name())
+                            .map(Release::commit)
+                            .orElseGet(() -> graph().head(stored.name()));
+            return Optional.of(
+                    new Branch(
+                            stored.name(),
+                            head.toString(),
+                            stored.parent(),
+                            stored.rules().isProtected()));
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.BRANCH_NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+}
