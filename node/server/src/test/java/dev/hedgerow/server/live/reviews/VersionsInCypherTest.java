@@ -400,7 +400,7 @@ final class VersionsInCypherTest {
             throws IOException {
         try (var fleet = new LiveFleet(folder, "east");
                 var own = new BoltDrivers()) {
-            fleet.create("far", Map.of("cell", "east"));
+            fleet.create("far", "east");
             fleet.cell("east").openBolt(BoltLimits.DEFAULT);
             Driver driver =
                     own.connect(
