@@ -28,7 +28,7 @@ from .models import Commit, Progress
 from .operation import await_written
 from .progress import ProgressBar
 from .result import Result
-from .values import encode
+from .values import encode, is_missing
 
 if TYPE_CHECKING:
     import networkx
@@ -345,8 +345,8 @@ def _key(label: str, rows: Rows | None, given: Mapping[str, str], unique: list[s
 
 
 def _require_distinct(name: str, what: str, keys: list[Any], fix: str) -> None:
-    if None in keys:
-        problem = f"Row {keys.index(None) + 1} of {name} has no {what}"
+    if row := next((row for row, key in enumerate(keys, 1) if is_missing(key)), 0):
+        problem = f"Row {row} of {name} has no {what}"
         raise InvalidDataError(problem, code="rows_invalid", fix="give it one, or leave it out")
     [(key, count)] = Counter(map(_hashable, keys)).most_common(1) or [(None, 0)]
     if count > 1:

@@ -12,7 +12,7 @@ from uuid import UUID
 from ._columns import Column, Packed, Table, column_json, joined, length, rows_json, values
 from ._frames import Frame, library
 from .errors import InvalidRequestError
-from .values import Duration, Node, encode, encode_bytes, plain
+from .values import Duration, Node, encode, encode_bytes, is_missing, plain
 
 #: pandas has no type for dates. These are the units in which local midnights can count as dates.
 ALL_UNITS = ("s", "ms", "us", "ns")
@@ -236,14 +236,19 @@ def _line(value: Any, what: str) -> bytes:
     try:
         return f"{_dump(value)}\n".encode()
     except (TypeError, ValueError) as error:
+        is_nan = str(error).startswith("Out of range float")
         raise InvalidRequestError(
-            f"{what} cannot be sent: {error}", code="invalid_request"
+            f"{what} cannot be sent: {'a number is NaN or infinite' if is_nan else error}",
+            code="invalid_request",
+            fix="use None for null, or pass the frame of pandas itself" if is_nan else "",
         ) from error
 
 
 def _json(value: Any) -> Any:
     """The form of a value in a row. The schema decides about its type."""
     match value:
+        case _ if is_missing(value):
+            return None
         case datetime() | date() | time():
             return value.isoformat()
         case Decimal() | UUID() | Duration():

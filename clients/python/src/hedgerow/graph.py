@@ -357,6 +357,12 @@ class Graph:
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
             key: The idempotency key.
         """
+        if not all(each is None or isinstance(each, Mapping) for each in (nodes, edges)):
+            raise InvalidRequestError(
+                "A load needs the name of the type or label of its rows",
+                code="invalid_request",
+                fix="pass them by name, as in load({'Customer': frame})",
+            )
         load = _loads.Load(self, at, mode, preview, message, progress, key or new_key())
         return load.frames(nodes or {}, edges or {}, keys or {})
 

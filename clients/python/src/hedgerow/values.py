@@ -278,6 +278,8 @@ def encode(value: Any) -> Any:
             return value if math.isfinite(value) else {"$float": _float_text(value)}
         case Decimal():
             return {"$decimal": str(value)}
+        case _ if is_missing(value):
+            return None
         case date() | time() | timedelta() | Duration():
             return _temporal(value)
         case Point():
@@ -296,6 +298,11 @@ def encode(value: Any) -> Any:
         case list() | tuple() | set() | frozenset():
             return [encode(each) for each in value]
     return encode(plain(value))
+
+
+def is_missing(value: Any) -> bool:
+    """Whether it is ``None``, or ``NA`` or ``NaT`` of pandas, which claims to be a datetime."""
+    return value is None or type(value).__name__ in ("NAType", "NaTType")
 
 
 def _temporal(value: date | time | timedelta | Duration) -> dict[str, str]:
