@@ -43,3 +43,8 @@ with hedgerow.connect(data=sys.argv[1]) as db:
         if schema:
             table = table.set_column(6, "at", table["at"].cast(pa.timestamp("us", "UTC")))
         assert got.equals(table), (got, table)
+        try:
+            graph.load({"T": pa.table([[1], [2], [3]], ["id", "n", "n"])})
+        except hedgerow.InvalidRequestError:
+            continue
+        raise AssertionError("one of two columns with the same name was dropped")

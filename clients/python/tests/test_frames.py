@@ -256,3 +256,30 @@ with hedgerow.connect(data={str(node.data)!r}).graph({shop.name!r}).branch("tea"
     with shop.branch("tea"), pytest.raises(hedgerow.ConflictError, match="delete_branch"):
         shop.branch("tea").__enter__()
     assert signal.getsignal(signal.SIGTERM) == signal.SIG_DFL
+
+
+@pytest.mark.parametrize(
+    ("step", "zone"), [("ns", None), ("h", "Europe/Berlin")], ids=["nanos", "repeated hour"]
+)
+def test_keys_that_python_cannot_tell_apart_differ(
+    db: hedgerow.Client, step: str, zone: str | None
+) -> None:
+    graph = new(db)
+    times = pandas.date_range("2025-10-26 00:30", periods=2, freq=step, tz="UTC").tz_convert(zone)
+    edges = pandas.DataFrame({"from": times, "to": times})
+
+    graph.load({"T": pandas.DataFrame({"id": times})}, {"SELF": edges})
+
+    assert graph.query("MATCH (t:T)-[:SELF]->(t) RETURN count(DISTINCT t)").scalar() == 2
+
+
+def test_sparse_unsigned_integers_do_not_wrap_around(shop: Graph) -> None:
+    frame = pandas.DataFrame({"n": [2**64 - 1]}, dtype="uint64").astype("Sparse[uint64]")
+
+    assert shop.query("RETURN $rows[0].n", {"rows": frame}).scalar() == 2**64 - 1
+
+
+def test_stored_query_takes_a_frame(shop: Graph) -> None:
+    shop.stored.save("echo", "RETURN $rows AS rows", {"rows": "Json"})
+
+    assert shop.run("echo", {"rows": pandas.DataFrame({"n": [1]})}).scalar() == [{"n": 1}]

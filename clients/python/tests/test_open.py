@@ -445,3 +445,9 @@ def test_directory_remembers_a_model_that_works(tmp_path: Path) -> None:
         assert choose("none").returncode == 0
         assert not (tmp_path / "embedding-model").exists()
         server.shutdown()
+
+
+@pytest.mark.parametrize("module", ["errors", "models", "graph", "client", "local"])
+def test_module_can_be_the_first_import(module: str) -> None:
+    code = f"import hedgerow.{module}; hedgerow.Graph"
+    subprocess.run([sys.executable, "-c", code], check=True)

@@ -16,6 +16,9 @@ else:
     from ._open import open as open
 
     def __getattr__(name):
+        # `from . import models` asks here too, while the modules of the API are half imported.
+        if name == "models":
+            return _import(".models", __name__)
         if name == "__all__" or not name.startswith("_"):
             api = _import("._api", __name__)
             globals().update({each: getattr(api, each) for each in ["__all__", *api.__all__]})

@@ -17,7 +17,7 @@ from datetime import timedelta
 from typing import IO, TYPE_CHECKING, Any, TypeAlias
 
 from . import _networkx
-from ._columns import Table, length, rows_json, values
+from ._columns import Column, Packed, Table, length, rows_json, values
 from ._frames import Frame
 from ._json import build
 from ._tables import records, tables, take_ends, whole, write_load
@@ -344,13 +344,18 @@ def _key(label: str, rows: Rows | None, given: Mapping[str, str], unique: list[s
     return "id" if not names or "id" in names else None
 
 
-def _require_distinct(name: str, what: str, keys: list[Any], fix: str) -> None:
+def _require_distinct(name: str, what: str, columns: Sequence[Column], fix: str) -> None:
+    # Python's times lack nanoseconds, and are equal in the hour that a zone repeats.
+    parts = [each.numbers() if isinstance(each, Packed) else each for each in columns]
+    keys = parts[0] if len(parts) == 1 else list(zip(*parts, strict=True))
     if row := next((row for row, key in enumerate(keys, 1) if is_missing(key)), 0):
         problem = f"Row {row} of {name} has no {what}"
         raise InvalidDataError(problem, code="rows_invalid", fix="give it one, or leave it out")
     [(key, count)] = Counter(map(_hashable, keys)).most_common(1) or [(None, 0)]
     if count > 1:
-        problem = f"{count} rows of {name} have the {what} {key!r}"
+        row = list(map(_hashable, keys)).index(key)
+        shown = tuple(values(each[row : row + 1])[0] for each in columns)
+        problem = f"{count} rows of {name} have the {what} {shown if shown[1:] else shown[0]!r}"
         raise InvalidDataError(problem, code="rows_invalid", fix=fix)
 
 
@@ -366,10 +371,10 @@ def _node_step(label: str, rows: Rows, key: str | None, mode: str) -> _Step:
             raise _invalid(f"The nodes {label} have no key to replace them by", _keys_fix(label))
         return _Step(label, create, rows)
     if isinstance(rows, list):
-        keys = [row.get(key) for row in rows]
+        keys: Column = [row.get(key) for row in rows]
     else:
-        keys = values(rows[key]) if key in rows else [None] * length(rows)
-    _require_distinct(label, key, keys, f"drop the duplicates, or {_keys_fix(label)}")
+        keys = rows[key] if key in rows else [None] * length(rows)
+    _require_distinct(label, key, [keys], f"drop the duplicates, or {_keys_fix(label)}")
     value = f"row.{_quoted(key)}"
     node = f"{_quoted(label)} {{{_quoted(key)}: {value}}}"
     if mode == "insert":
@@ -393,7 +398,7 @@ def _edge_step(
     else:
         ends = take_ends(name, rows) if length(rows) else {}
     if mode != "insert" and ends:
-        pairs = list(zip(values(ends["from"]), values(ends["to"]), strict=True))
+        pairs = [ends["from"], ends["to"]]
         _require_distinct(name, "ends", pairs, "add parallel edges with mode='insert'")
     matches, checks = [], []
     for node, end, label in (("a", "from", labels[0]), ("b", "to", labels[2])):

@@ -29,12 +29,14 @@ def tables(data: Any, dates: Collection[str] = (), packs: bool = True) -> Iterab
         columns = data.lazy().collect().get_columns()
         return [{each.name: _polars(each) if packs else each.to_list() for each in columns}]
     if hasattr(data, "__arrow_c_stream__") and not hasattr(data, "to_dicts"):
+        batches = library("pyarrow").RecordBatchReader.from_stream(data)
+        names = _distinct(batches.schema.names)
         return (
             {
                 name: _arrow(each) if packs else each.to_pylist()
-                for name, each in zip(batch.schema.names, batch.columns, strict=True)
+                for name, each in zip(names, batch.columns, strict=True)
             }
-            for batch in library("pyarrow").RecordBatchReader.from_stream(data)
+            for batch in batches
         )
     return None
 
@@ -62,11 +64,11 @@ def records(data: Any) -> Iterator[dict[str, Any]]:
         yield from (dict(row) for row in data)
 
 
-def parameter(value: Any) -> Any:
+def parameter(value: Any, packs: bool) -> Any:
     """The JSON of a parameter, in which a frame is a list of maps."""
     if not hasattr(value, "columns"):
         return encode(value)
-    parts = tables(value)
+    parts = tables(value) if packs else None
     return encode(list(records(value))) if parts is None else rows_json(whole(parts))
 
 
@@ -74,14 +76,18 @@ def _of_pandas(frame: Any, dates: Collection[str], packs: bool) -> Table:
     """A named index is a column, and missing values are null."""
     if levels := [n for n in frame.index.names if n is not None and n not in frame.columns]:
         frame = frame.reset_index(levels)
-    names = list(map(str, frame.columns))
+    names = _distinct(list(map(str, frame.columns)))
+    return {name: _pandas(frame.iloc[:, at], dates, packs) for at, name in enumerate(names)}
+
+
+def _distinct(names: list[str]) -> list[str]:
     if len(set(names)) < len(names):
         raise InvalidRequestError(
             f"Columns have the same name: {', '.join(names)}",
             code="invalid_request",
             fix="rename them",
         )
-    return {name: _pandas(frame.iloc[:, at], dates, packs) for at, name in enumerate(names)}
+    return names
 
 
 def _pandas(column: Any, dates: Collection[str], packs: bool) -> Column:
@@ -100,7 +106,7 @@ def _pandas(column: Any, dates: Collection[str], packs: bool) -> Column:
             type, unit = ("nanos", "ns") if unit == "ns" else ("micros", "us")
             data = times.astype(f"<M8[{unit}]").tobytes()
             return Packed(type, data, missing.tobytes(), zone and _zone(zone))
-    if packs and dtype.kind in "iuf" and str(dtype).lower() != "uint64":
+    if packs and dtype.kind in "iuf" and "uint64" not in str(dtype).lower():
         type, form = ("float", "<f8") if dtype.kind == "f" else ("integer", "<i8")
         return Packed(type, column.fillna(0).to_numpy(form).tobytes(), missing.tobytes())
     found: list[Any] = column.astype(object).tolist()

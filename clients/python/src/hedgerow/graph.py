@@ -307,7 +307,7 @@ class Graph:
         key: str | None,
     ) -> Call:
         body = {
-            "parameters": encode_parameters(parameters),
+            "parameters": encode_parameters(parameters, packs=route[0] == "query"),
             "at": view(at),
             "timeoutMs": None if timeout is None else max(1, round(timeout * 1000)),
             **fields,

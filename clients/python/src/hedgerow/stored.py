@@ -48,7 +48,7 @@ class StoredQueries:
         body = {
             "cypher": cypher,
             "types": dict(types or {}),
-            "parameters": encode_parameters(parameters),
+            "parameters": encode_parameters(parameters, packs=False),
             "kind": kind,
             **({"description": description} if description else {}),
         }
@@ -78,12 +78,12 @@ class StoredQueries:
         return self._transport.json(call)["queries"]
 
 
-def encode_parameters(parameters: Mapping[str, Any] | None) -> dict[str, Any]:
-    """The parameters of a query as typed JSON."""
+def encode_parameters(parameters: Mapping[str, Any] | None, packs: bool = True) -> dict[str, Any]:
+    """The parameters of a query as typed JSON. A stored query takes no packed frames."""
     values = {}
     for name, value in (parameters or {}).items():
         try:
-            values[name] = parameter(value)
+            values[name] = parameter(value, packs)
         except TypeError as error:
             raise InvalidRequestError(f"${name}: {error}", code="invalid_request") from error
     return values

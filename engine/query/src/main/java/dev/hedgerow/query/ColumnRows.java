@@ -40,6 +40,12 @@ final class ColumnRows extends AbstractList<Map<String, @Nullable Object>> imple
         return new RowView(Objects.checkIndex(index, size));
     }
 
+    /** For messages. With every name in every row, a small request could fill the heap. */
+    @Override
+    public String toString() {
+        return "a list of %d maps".formatted(size);
+    }
+
     private final class RowView extends AbstractMap<String, @Nullable Object> {
         private final int row;
 

@@ -36,9 +36,11 @@ public final class QueryParameters {
     private static final int TEXT_MAX = 1_000;
 
     private final boolean typed;
+    private final boolean allowsRows;
 
-    private QueryParameters(boolean typed) {
+    private QueryParameters(boolean typed, boolean allowsRows) {
         this.typed = typed;
+        this.allowsRows = allowsRows;
     }
 
     /**
@@ -47,7 +49,15 @@ public final class QueryParameters {
      */
     public static Map<String, @Nullable Object> of(
             Map<String, @Nullable Object> parameters, boolean typed) {
-        return new QueryParameters(typed).members(parameters);
+        return new QueryParameters(typed, true).members(parameters);
+    }
+
+    /**
+     * Converts a typed value for a caller that copies it outside the memory limit of a query. A
+     * copy of a {@code $rows} has every name in every row, so its request does not bound its size.
+     */
+    public static @Nullable Object withoutRows(@Nullable Object json) {
+        return new QueryParameters(true, false).value(json);
     }
 
     /** Whether a map has the form of a typed value. */
@@ -149,6 +159,9 @@ public final class QueryParameters {
 
     /** A column has a value for each row, so the size of the request bounds their number. */
     private ColumnRows rows(@Nullable Object json) {
+        if (!allowsRows) {
+            throw invalid("A declared parameter cannot be a $rows: send it as a list of maps.");
+        }
         if (!(json instanceof Map<?, ?> table)
                 || table.size() != 2
                 || !(table.get("rows") instanceof Number rows)

@@ -3,6 +3,7 @@ package dev.hedgerow.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,19 @@ class QueryParametersTest {
         assertThatThrownBy(
                         () -> rows(1, Map.of("a", Map.of("type", "date", "data", "/////////38="))))
                 .hasMessageContaining("The column 'a' of a $rows is not valid");
+    }
+
+    @Test
+    void textOfRowsDoesNotRepeatTheirNames() {
+        var columns = Map.<String, Object>of("x".repeat(4_000), Collections.nCopies(1_000, 0));
+        assertThat(String.valueOf(rows(1_000, columns)).length()).isLessThan(100);
+    }
+
+    @Test
+    void valueThatWillBeCopiedHasNoRows() {
+        var rows = Map.of("$rows", Map.of("rows", 1, "columns", Map.of("a", List.of(1))));
+        assertThatThrownBy(() -> QueryParameters.withoutRows(List.of(rows)))
+                .hasMessageContaining("as a list of maps");
     }
 
     private static Map<String, @Nullable Object> row(String name) {

@@ -12,7 +12,6 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,10 +114,7 @@ public final class ParameterBinder {
         // plain JSON is parsed as it is, so that a decimal keeps all its digits
         Object raw =
                 typed && hasTag(json)
-                        ? SchemaValues.raw(
-                                type,
-                                QueryParameters.of(Collections.singletonMap(name, json), true)
-                                        .get(name))
+                        ? SchemaValues.raw(type, QueryParameters.withoutRows(json))
                         : json;
         switch (Values.typed(property, raw, "$" + name)) {
             case Values.Typed(Object value) ->
