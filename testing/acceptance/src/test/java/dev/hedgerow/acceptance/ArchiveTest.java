@@ -96,15 +96,18 @@ final class ArchiveTest {
         assertThat(usesCache(home)).isFalse();
         Files.move(away, cache);
         assertThat(usesCache(home)).isTrue();
+        assertThat(usesCache(home, "-Xshare:auto")).isFalse();
     }
 
-    private boolean usesCache(Path home) {
+    private boolean usesCache(Path home, String... toolOptions) {
         var result =
                 new PackagedCommand(home, directory)
                         .run(
                                 Map.of(
                                         "XDG_CACHE_HOME",
                                         directory.toString(),
+                                        "JAVA_TOOL_OPTIONS",
+                                        String.join(" ", toolOptions),
                                         "HEDGEROW_JAVA_OPTS",
                                         "-XX:+PrintCommandLineFlags"),
                                 "up",
