@@ -88,6 +88,8 @@ class Transaction:
         except BaseException as error:
             self._failure = error
             self.rollback()
+            if isinstance(error, HedgerowError) and error.code == "request_too_large":
+                error.fix = "pass the parameter in slices, one for each statement"
             if isinstance(error, HedgerowError) and error.code == "outcome_unknown":
                 # Only the statement is lost. Without a commit, nothing was written.
                 self._failure = ConflictError(
