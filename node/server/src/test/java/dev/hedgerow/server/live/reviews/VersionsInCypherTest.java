@@ -179,6 +179,10 @@ final class VersionsInCypherTest {
                 .isEqualTo("review");
         assertThat(merge(branch("main", "MATCH (p {sku: 3}) SET p.price = 120")).get(0).asString())
                 .isEqualTo("merged");
+        assertHistoryHasTheMerge();
+    }
+
+    private void assertHistoryHasTheMerge() throws IOException {
         JsonNode authors =
                 ok(server.post(
                                 graph + "/query",
