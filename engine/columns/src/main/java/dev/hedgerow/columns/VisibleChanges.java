@@ -42,7 +42,7 @@ public final class VisibleChanges {
                     case Change.OfNode(_, _, Optional<Node> before, Optional<Node> after) ->
                             new GraphHistory.Change(
                                     id(after.or(() -> before).orElseThrow()),
-                                    id(before.or(() -> after).orElseThrow()),
+                                    row(before.or(() -> after).orElseThrow()),
                                     Optional.empty(),
                                     before.map(node -> state(node.type(), node.values())),
                                     after.map(node -> state(node.type(), node.values())));
@@ -50,7 +50,7 @@ public final class VisibleChanges {
                         Edge last = after.or(() -> before).orElseThrow();
                         yield new GraphHistory.Change(
                                 id(last),
-                                id(before.orElse(last)),
+                                List.of(last.type().number(), last.from(), last.to(), last.key()),
                                 Optional.of(ends(last)),
                                 before.map(edge -> state(edge.type(), edge.values())),
                                 after.map(edge -> state(edge.type(), edge.values())));
@@ -63,10 +63,14 @@ public final class VisibleChanges {
         State before = state(node.type(), node.values());
         return new GraphHistory.Change(
                 id(node),
-                id(node),
+                row(node),
                 Optional.empty(),
                 Optional.of(before),
                 Optional.of(new State(labels(next), before.properties())));
+    }
+
+    private static Object row(Node node) {
+        return List.of(node.type().number(), node.key());
     }
 
     private static String id(Node node) {

@@ -106,12 +106,13 @@ public interface GraphHistory {
      * A node or relationship in two versions, of which at least one has it.
      *
      * @param id its element id in the second version, if that has it
-     * @param earlierId the same for the first version; a renamed type makes them differ
+     * @param row identifies it in all versions. Its id does not: that changes with the name of its
+     *     type, and another type can take this name.
      * @param ends empty for a node
      */
     record Change(
             String id,
-            String earlierId,
+            Object row,
             Optional<Ends> ends,
             Optional<State> before,
             Optional<State> after) {
@@ -122,7 +123,7 @@ public interface GraphHistory {
 
         /** The change from this one's first version to the second version of a later one. */
         public Change then(Change later) {
-            return new Change(later.id, earlierId, later.ends, before, later.after);
+            return new Change(later.id, row, later.ends, before, later.after);
         }
     }
 

@@ -4,11 +4,15 @@ import static dev.hedgerow.database.Failures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.query.QueryRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -205,6 +209,46 @@ final class VersionProceduresTest {
                 .isEqualTo(main.log(99).stream().map(each -> each.id().toString()).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void equalValuesOfEveryTypeAreNoChange(boolean isOpen) {
+        Session main =
+                isOpen
+                        ? db.createGraph("g")
+                        : db.createGraph(
+                                "g",
+                                "node P { k: I64 @key  n: I64?  b: Blob?  v: Vector(2)?  f: [F64]?  x: F64? }");
+        main.run(
+                "CREATE (:P {k: 1, b: $b, v: vector([1.0, 2.0], 2, FLOAT32), f: [1.0, 2.0]})",
+                Map.of("b", new byte[] {1}));
+        Session dev = main.createBranch("dev");
+        dev.run("MATCH (p) SET p.n = 1");
+        assertThat(rows(dev, "CALL hedgerow.changes() YIELD changed")).isEqualTo("[[[n]]]");
+        dev.run("MATCH (p) SET p.n = null");
+        assertThat(rows(dev, "CALL hedgerow.changes() YIELD changed")).isEqualTo("[]");
+    }
+
+    @Test
+    void historyOfAnEarlierVersionIgnoresLaterTypesOfTheSameName() {
+        Session main = db.createGraph("g", SCHEMA.formatted("", ""));
+        main.run("CREATE (:P {k: 1, n: 1})");
+        Session then = db.session("g@" + main.log(1).getFirst().id());
+        main.applySchema("node Other { k: I64 @key }");
+        main.applySchema(SCHEMA.formatted("", ""));
+        assertThat(rows(then, "CALL hedgerow.history('P[1]') YIELD change"))
+                .isEqualTo("[[created]]");
+    }
+
+    @Test
+    void deletionIsFoundBeforeARenameOfItsType() {
+        Session main = db.createGraph("g", "node P { k: I64 @key }");
+        main.run("CREATE (:P {k: 1})");
+        main.run("MATCH (p) DELETE p");
+        main.applySchema("node Q @rename_from(\"P\") { k: I64 @key }");
+        assertThat(rows(main, "CALL hedgerow.history('Q[1]') YIELD change"))
+                .isEqualTo("[[deleted], [created]]");
+    }
+
     @Test
     void erasedNodeIsInNoChangeAndNoHistory() {
         Session main = db.createGraph("g", SCHEMA.formatted("", ""));
@@ -233,12 +277,48 @@ final class VersionProceduresTest {
                 .isEqualTo("[[20000]]");
     }
 
+    @Test
+    void diffCanBeStoppedAmongChangesOfOneRow() {
+        Session main = db.createGraph("g", SCHEMA.formatted("", ""));
+        main.createTag("empty");
+        for (int n = 0; n < 5; n++) {
+            main.run("MERGE (p:P {k: 1}) SET p.n = " + n);
+        }
+        assertThat(keysRead(main, "empty", "main", 2)).isEqualTo(5);
+    }
+
+    @Test
+    void checkNeverReadsTheChangesOfALaterBranchOfTheSameName() {
+        Session main = db.createGraph("g");
+        main.createBranch("dev").run("CREATE ({admin: true})");
+        Queries queries = db.engine().queries();
+        var merged =
+                queries.versions(
+                        main.graph(),
+                        Optional.empty(),
+                        MergeRequest.of("dev", "main", ""),
+                        Duration.ofMinutes(1));
+        var check =
+                new QueryRequest(
+                        "CALL hedgerow.changes() YIELD changed WHERE changed = ['admin'] RETURN 1",
+                        Map.of(),
+                        Optional.empty(),
+                        QueryRequest.Limits.INTERACTIVE);
+        db.session("g@dev").run("MATCH (n) SET n.admin = null");
+        assertThat(queries.hasRows(main.graph(), merged, check)).isTrue();
+        main.deleteBranch("dev");
+        main.createBranch("dev");
+        assertFails(
+                Failure.TRANSACTION_CONFLICT, () -> queries.hasRows(main.graph(), merged, check));
+    }
+
     private static int keysRead(Session session, String from, String to, int changes) {
         var keys = new AtomicInteger();
         try (var cursor =
                 session.graph().candidates(ViewAddress.parse(from), ViewAddress.parse(to))) {
             var _ =
-                    Stream.generate(() -> Optional.ofNullable(cursor.next(keys::incrementAndGet)))
+                    Stream.generate(() ->
+                                    Optional.ofNullable(cursor.next(_ -> keys.incrementAndGet())))
                             .limit(changes)
                             .takeWhile(Optional::isPresent)
                             .toList();

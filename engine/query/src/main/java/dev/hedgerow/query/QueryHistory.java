@@ -144,7 +144,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     private Rows<Change> toVersion(ViewAddress from, ResourceAccount account) {
         ViewAddress own = own();
         Comparison.Versions pair = call.pair().get();
-        SequencedMap<String, Change> merged =
+        SequencedMap<Object, Change> merged =
                 pair == null || pair.merge().isEmpty()
                         ? new LinkedHashMap<>()
                         : read(
@@ -159,21 +159,21 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     }
 
     /**
-     * The changes of a merge by their {@link Change#earlierId}. Like the result of the merge, they
-     * must fit into memory.
+     * The changes of a merge by their {@link Change#row}. Like the result of the merge, they must
+     * fit into memory.
      */
-    private SequencedMap<String, Change> previewed(
+    private SequencedMap<Object, Change> previewed(
             MergeRequest request,
             MergePreview wanted,
             ViewAddress target,
             ResourceAccount account) {
-        var changes = new LinkedHashMap<String, Change>();
+        var changes = new LinkedHashMap<Object, Change>();
         ResourceAccount memory = ResourceAccount.current();
         Consumer<Change> add =
                 change -> {
                     account.checkpoint();
                     memory.reserve(bytes(change));
-                    changes.putIfAbsent(change.earlierId(), change);
+                    changes.putIfAbsent(change.row(), change);
                 };
         var page =
                 MergePreview.Page.visiting((_, change, _) ->
@@ -181,12 +181,13 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
         if (!graph().previewMerge(request, page, wanted.into()).from().equals(wanted.from())) {
             // The merged branch has got another commit.
             changes.clear();
-            var _ =
-                    graph().previewMerge(
-                                    request.part(
-                                            Optional.of(MergeRequest.Part.upTo(wanted.from()))),
-                                    page,
-                                    wanted.into());
+            var earlier = request.part(Optional.of(MergeRequest.Part.upTo(wanted.from())));
+            if (!graph().previewMerge(earlier, page, wanted.into()).from().equals(wanted.from())) {
+                throw HedgerowException.of(
+                        Failure.TRANSACTION_CONFLICT,
+                        "The branch '%s' was deleted and created again during the query. Run it again."
+                                .formatted(request.from()));
+            }
         }
         try (GraphView view = graph().view(target)) {
             for (NodeType type : view.schema().relabelledIn(wanted.schema())) {
@@ -207,14 +208,14 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     /** The changes between two committed versions, followed by those of a merge into the second. */
     private final class Changes implements Rows<Change> {
         private final dev.hedgerow.graph.Change.Cursor committed;
-        private final SequencedMap<String, Change> merged;
+        private final SequencedMap<Object, Change> merged;
         private final ResourceAccount account;
         private long bytes;
 
         Changes(
                 ViewAddress from,
                 ViewAddress to,
-                SequencedMap<String, Change> merged,
+                SequencedMap<Object, Change> merged,
                 ResourceAccount account) {
             this.merged = merged;
             this.account = account;
@@ -231,8 +232,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
         @Override
         public @Nullable Change next() {
             while (true) {
-                var stored =
-                        committed.next(() -> reserve(dev.hedgerow.graph.Change.Cursor.ROW_BYTES));
+                var stored = committed.next(this::reserve);
                 if (stored == null && merged.isEmpty()) {
                     return null;
                 }
@@ -248,7 +248,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
         }
 
         private Change withMerge(Change change) {
-            Change later = merged.remove(change.id());
+            Change later = merged.remove(change.row());
             return later == null ? change : change.then(later);
         }
 
@@ -277,6 +277,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                         graph()
                                                 .history(
                                                         own.branch(),
+                                                        version.schema(),
                                                         key.get(),
                                                         before(last.map(Revision::commit)),
                                                         REVISIONS)

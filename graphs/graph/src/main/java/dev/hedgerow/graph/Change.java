@@ -8,6 +8,7 @@ import dev.hedgerow.schema.Schema;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -141,15 +142,13 @@ public sealed interface Change {
 
     /** Changes that are read on demand from open snapshots. Not thread-safe. */
     interface Cursor extends AutoCloseable {
-        /** About the bytes that a cursor keeps for each row that it has read. */
-        int ROW_BYTES = 64;
-
         /**
          * The next change; null at the end.
          *
-         * @param step runs before each row is read, and can throw
+         * @param step gets about the bytes that the cursor keeps for each key that it meets, before
+         *     the row is read; it can throw
          */
-        @Nullable Change next(Runnable step);
+        @Nullable Change next(LongConsumer step);
 
         @Override
         void close();

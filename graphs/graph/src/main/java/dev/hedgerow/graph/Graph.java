@@ -475,7 +475,17 @@ public final class Graph {
      */
     public List<Commit.Revision> history(
             String branch, EntityKey entity, Optional<CommitTimestamp> before, int limit) {
-        return entityHistory.of(branch, entity, before, limit);
+        return history(branch, schema(branch), entity, before, limit);
+    }
+
+    /** The same for a key with the names of a schema that the branch has had. */
+    public List<Commit.Revision> history(
+            String branch,
+            Schema names,
+            EntityKey entity,
+            Optional<CommitTimestamp> before,
+            int limit) {
+        return entityHistory.of(branch, names, entity, before, limit);
     }
 
     /**

@@ -271,6 +271,8 @@ public final class CheckedTransaction implements AutoCloseable {
         if (hasStatement) {
             throw forbidden(ALONE);
         }
+        // The body of a request can have been held back until its token has ended.
+        check();
         List<@Nullable Object> row =
                 new VersionCommand(engine, call(), procedure).execute(_ -> check());
         // A merge can delete the session's own branch.

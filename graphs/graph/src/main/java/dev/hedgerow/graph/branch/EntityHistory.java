@@ -58,20 +58,13 @@ public final class EntityHistory {
 
     /** See {@link dev.hedgerow.graph.Graph#history}. */
     public List<Revision> of(
-            String branch, EntityKey entity, Optional<CommitTimestamp> before, int limit) {
+            String branch,
+            Schema names,
+            EntityKey entity,
+            Optional<CommitTimestamp> before,
+            int limit) {
         var timeline = BranchTimeline.of(graphContext, branch);
-        Subject key;
-        try (var head = timeline.at(CommitTimestamp.MAX)) {
-            key =
-                    new Subject(
-                            entity,
-                            Subject.type(
-                                            graphContext
-                                                    .rows(head.branch().schemaVersion())
-                                                    .schema(),
-                                            entity)
-                                    .map(EntityType::number));
-        }
+        var key = new Subject(entity, Subject.type(names, entity).map(EntityType::number));
         var changes = new ArrayList<Revision>();
         for (Revision change : new Walk(timeline, key, _ -> false).before(before, limit)) {
             var known = VersionVector.none();
@@ -125,7 +118,7 @@ public final class EntityHistory {
     }
 
     /**
-     * @param number of the type at the head. An earlier type of the same name can have another key.
+     * @param number of the type. An earlier or later type of the same name can have another key.
      */
     private record Subject(EntityKey entity, Optional<Integer> number) {
         static Optional<EntityType> type(Schema schema, EntityKey key) {
@@ -297,7 +290,10 @@ public final class EntityHistory {
                     if (isKnown.test(commit)) {
                         return null;
                     }
-                    if (commit.counts().of(key.entity().type()).deleted() == 0) {
+                    EntityKey then =
+                            key.in(graphContext.rows(commit.schemaVersion()).schema())
+                                    .orElse(key.entity());
+                    if (commit.counts().of(then.type()).deleted() == 0) {
                         continue;
                     }
                     switch (read(previous(commit.id()))) {

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * not read, so the cost depends on the number of changes and not on the size of the graph.
  */
 public final class Differences {
+    private static final int SEEN_BYTES = 64;
+
     private final GraphContext graphContext;
 
     public Differences(GraphContext graphContext) {
@@ -50,10 +53,10 @@ public final class Differences {
             var pair = new Pair(from, to, false);
             var page = new ChangePage(selection);
             var tally = new Counts.Tally();
-            Ref ref = pair.nextRef();
+            Ref ref = pair.nextRef(_ -> {});
             for (;
                     ref != null && !(page.hasMore() && pair.seen.size() > History.KEYS_MAX);
-                    ref = pair.nextRef()) {
+                    ref = pair.nextRef(_ -> {})) {
                 History.refuseTooMany(pair.seen.size());
                 Change change = pair.compare(ref);
                 if (change != null) {
@@ -108,7 +111,7 @@ public final class Differences {
         }
 
         /** Each row once; null at the end. */
-        @Nullable Ref nextRef() {
+        @Nullable Ref nextRef(LongConsumer step) {
             if (refs == null) {
                 CommitTimestamp common = MergeBase.commonUntil(from.lineage(), to.lineage());
                 refs =
@@ -123,7 +126,9 @@ public final class Differences {
             }
             while (refs.hasNext()) {
                 Ref ref = refs.next();
-                if (seen.add(ref)) {
+                boolean isNew = seen.add(ref);
+                step.accept(isNew ? SEEN_BYTES : 0);
+                if (isNew) {
                     return ref;
                 }
             }
@@ -161,9 +166,8 @@ public final class Differences {
         }
 
         @Override
-        public @Nullable Change next(Runnable step) {
-            for (Ref ref = nextRef(); ref != null; ref = nextRef()) {
-                step.run();
+        public @Nullable Change next(LongConsumer step) {
+            for (Ref ref = nextRef(step); ref != null; ref = nextRef(step)) {
                 Change change = compare(ref);
                 if (change != null) {
                     return change;

@@ -102,7 +102,10 @@ final class VersionsInCypherTest {
     }
 
     private String migrated(String schema) {
-        String branch = branch("main", "RETURN 1");
+        return migrated(branch("main", "RETURN 1"), schema);
+    }
+
+    private String migrated(String branch, String schema) {
         done(
                 server,
                 server.ask(
@@ -250,6 +253,21 @@ final class VersionsInCypherTest {
     }
 
     @Test
+    void checksSeeBothRowsThatHaveOneElementId() throws IOException {
+        String product = PRODUCT.formatted("", "admin: Bool?");
+        create(product, Map.of("admin", recipe("admin"), "deletions", recipe("deletions")));
+        String refill = "UNWIND range(1, 20) AS i CREATE (:Product {sku: i, admin: true})";
+        String renamed = product.replace("Product", "Old");
+        String replaced = migrated(renamed.replace("Old", "Old @rename_from(\"Product\")"));
+        rows(agent, migrated(replaced, renamed + product.replace("interface Vip {}", "")), refill);
+        assertThat(failed(replaced)).containsExactly("admin", "deletions");
+
+        String dropped = migrated("node Other { k: I64 @key }");
+        rows(agent, migrated(dropped, product), refill);
+        assertThat(failed(dropped)).containsExactly("admin", "deletions");
+    }
+
+    @Test
     void baseIsTheHeadOfTheTargetAndOtherVersionsAreNotCached() throws IOException {
         create(
                 "",
@@ -370,6 +388,22 @@ final class VersionsInCypherTest {
         Answer refused = server.ask(limited, "POST", graph + "/queries/q/run", Map.of());
         assertThat(refused.code()).isEqualTo("forbidden");
         assertThat(refused.body()).doesNotContain(branch);
+    }
+
+    @Test
+    void callThatWasHeldBackEndsWithItsToken() {
+        create("", Map.of());
+        Answer made = ok(server.post("/v1/tokens", Map.of("name", "late", "right", "write")));
+        Answer late =
+                server.askLate(
+                        made.text("token"),
+                        "POST",
+                        graph + "/query",
+                        Map.of("cypher", "CALL hedgerow.branch.create('late')"),
+                        () -> ok(server.delete("/v1/tokens/" + made.text("id"))));
+        assertThat(rows(agent, "main", "CALL hedgerow.branches() YIELD name"))
+                .isEqualTo("[[main]]");
+        assertThat(late.status()).isEqualTo(401);
     }
 
     @Test
