@@ -97,11 +97,25 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                 account);
     }
 
-    private ViewAddress mergeBase() {
-        if (!(call.at() instanceof ViewAddress.Head(String branch))
-                || graph().findBranch(branch).isEmpty()) {
-            throw noBase("'%s' is no branch".formatted(call.at()));
+    /** The statement's branch; for a tag, commit or time, that on which the commit was made. */
+    private String branch() {
+        if (call.at() instanceof ViewAddress.Head(String name)
+                && graph().findBranch(name).isPresent()) {
+            return name;
         }
+        var tip = version.lineage().tip();
+        if (graph().findBranch(tip.name()).isPresent()) {
+            try (GraphView head = graph().view(new ViewAddress.Head(tip.name()))) {
+                if (head.lineage().follows(tip.branch())) {
+                    return tip.name();
+                }
+            }
+        }
+        throw noBase("the branch of '%s' was deleted".formatted(call.at()));
+    }
+
+    private ViewAddress mergeBase() {
+        String branch = branch();
         Optional<String> parent = graph().branch(branch).parent();
         if (parent.isEmpty()) {
             return own();
@@ -117,7 +131,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
             if (!view.commit().isAfter(version.commit())) {
                 return base;
             }
-            // A release, or a concurrent merge, has left the statement behind the base.
+            // The statement reads a release or the past, or a concurrent merge has overtaken it.
             if (view.address().branch().equals(branch)) {
                 return own();
             }

@@ -52,7 +52,7 @@ public final class Checks {
      * @param failed the names of those that have not passed
      * @param notRun why some of these have no result, by name
      * @param isTransient whether another run on the same commits can differ: vectors are still
-     *     computed, or a check reads further versions
+     *     computed, memory was short, or a check reads further versions
      */
     public record Result(List<String> failed, Map<String, String> notRun, boolean isTransient) {
         public static final Result PASSED = new Result(List.of(), Map.of(), false);
@@ -116,10 +116,19 @@ public final class Checks {
                     continue;
                 }
             } catch (HedgerowException e) {
-                if (e.failure() == Failure.OVERLOADED || e.failure() == Failure.CANCELLED) {
+                if (e.failure() == Failure.CANCELLED
+                        || (e.failure() == Failure.OVERLOADED
+                                && !e.context().containsKey("memoryMax"))) {
                     throw e;
                 }
-                notRun.put(check.name(), String.valueOf(e.getMessage()).replaceFirst("\\.$", ""));
+                // The result of the merge holds memory too, so a retry need not help.
+                boolean lacksMemory = e.failure() == Failure.OVERLOADED;
+                isTransient.compareAndSet(false, lacksMemory);
+                notRun.put(
+                        check.name(),
+                        lacksMemory
+                                ? "It does not fit into the working memory beside the merge and other queries: try again, or merge fewer rows"
+                                : String.valueOf(e.getMessage()).replaceFirst("\\.$", ""));
             }
             failed.add(check.name());
         }

@@ -271,8 +271,7 @@ public final class CheckedTransaction implements AutoCloseable {
         if (hasStatement) {
             throw forbidden(ALONE);
         }
-        // The body of a request can have been held back until its token has ended.
-        check();
+
         List<@Nullable Object> row =
                 new VersionCommand(engine, call(), procedure).execute(_ -> check());
         // A merge can delete the session's own branch.
@@ -293,6 +292,8 @@ public final class CheckedTransaction implements AutoCloseable {
                             Failure.INVALID_REQUEST,
                             "This transaction cannot change indexes, constraints, branches or databases. Run the statement as a query of its own.");
         }
+        // The body of a request can have been held back until its token has ended.
+        check();
     }
 
     /** Returns whether the command changes anything. */

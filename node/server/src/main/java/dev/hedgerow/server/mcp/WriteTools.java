@@ -29,11 +29,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The tools that change branches. */
 final class WriteTools {
     private static final String CONFLICTS = "conflicts";
+
+    private static final Pattern BRANCH_PROCEDURE =
+            Pattern.compile("\\s*+(?i:CALL)\\s++hedgerow\\.(merge|revert|branch\\.create)\\b");
 
     private WriteTools() {}
 
@@ -164,6 +168,11 @@ final class WriteTools {
     }
 
     private static ToolAnswer writeCypher(ToolCall call) {
+        if (BRANCH_PROCEDURE.matcher(call.text("cypher")).lookingAt()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "This tool returns no rows, so it cannot tell the outcome: use the tools start_branch, merge and revert");
+        }
         Query.Builder query = Query.builder(call.text("cypher"));
         call.optional("branch").ifPresent(query::at);
         call.optional("message").ifPresent(query::message);

@@ -164,6 +164,11 @@ final class VersionsInCypherTest {
                         branch("main", "CREATE (:Product {sku: 99, admin: true})"))) {
             assertThat(failed(each)).containsExactly("admin");
         }
+        for (String at : List.of("main", set)) {
+            String commit = ok(server.cypher(agent, name, at, "RETURN 1")).text("commit");
+            assertThat(rows(agent, commit, recipe("admin")).equals("[]"))
+                    .isEqualTo(at.equals("main"));
+        }
         assertThat(failed(branch("main", "MATCH (p {sku: 1}) SET p.price = 121")))
                 .containsExactly("price");
         assertThat(failed(branch("main", "MATCH (p {sku: 1}) SET p.price = null")))
@@ -348,6 +353,13 @@ final class VersionsInCypherTest {
                     .isEqualTo("forbidden");
         }
         String merge = "CALL hedgerow.merge('%s')".formatted(branch);
+        assertThat(
+                        server.tool(
+                                        agent,
+                                        "write",
+                                        Map.of("graph", name, "branch", "main", "cypher", merge))
+                                .body())
+                .contains("use the tools");
         assertThat(server.cypher(reader, name, "main", merge).code()).isEqualTo("forbidden");
         assertThat(server.post(graph + "/query", Map.of("cypher", merge, "readOnly", true)).code())
                 .isEqualTo("invalid_request");
@@ -390,16 +402,18 @@ final class VersionsInCypherTest {
         assertThat(refused.body()).doesNotContain(branch);
     }
 
-    @Test
-    void callThatWasHeldBackEndsWithItsToken() {
+    @ParameterizedTest
+    @ValueSource(strings = {"CALL hedgerow.branch.create('late')", "CREATE DATABASE `%s@late`"})
+    void callThatWasHeldBackEndsWithItsToken(String cypher) {
         create("", Map.of());
-        Answer made = ok(server.post("/v1/tokens", Map.of("name", "late", "right", "write")));
+        Answer made =
+                ok(server.post("/v1/tokens", Map.of("name", "late" + serial, "right", "write")));
         Answer late =
                 server.askLate(
                         made.text("token"),
                         "POST",
                         graph + "/query",
-                        Map.of("cypher", "CALL hedgerow.branch.create('late')"),
+                        Map.of("cypher", cypher.formatted(name)),
                         () -> ok(server.delete("/v1/tokens/" + made.text("id"))));
         assertThat(rows(agent, "main", "CALL hedgerow.branches() YIELD name"))
                 .isEqualTo("[[main]]");
