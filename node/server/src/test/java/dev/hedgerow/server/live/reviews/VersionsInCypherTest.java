@@ -102,7 +102,10 @@ final class VersionsInCypherTest {
     }
 
     private String migrated(String schema) {
-        String branch = branch("main", "RETURN 1");
+        return migrated(branch("main", "RETURN 1"), schema);
+    }
+
+    private String migrated(String branch, String schema) {
         done(
                 server,
                 server.ask(
@@ -160,6 +163,11 @@ final class VersionsInCypherTest {
                         branch(set, "MATCH (p {sku: 2}) SET p.price = 101"),
                         branch("main", "CREATE (:Product {sku: 99, admin: true})"))) {
             assertThat(failed(each)).containsExactly("admin");
+        }
+        for (String at : List.of("main", set)) {
+            String commit = ok(server.cypher(agent, name, at, "RETURN 1")).text("commit");
+            assertThat(rows(agent, commit, recipe("admin")).equals("[]"))
+                    .isEqualTo(at.equals("main"));
         }
         assertThat(failed(branch("main", "MATCH (p {sku: 1}) SET p.price = 121")))
                 .containsExactly("price");
@@ -254,6 +262,21 @@ final class VersionsInCypherTest {
     }
 
     @Test
+    void checksSeeBothRowsThatHaveOneElementId() throws IOException {
+        String product = PRODUCT.formatted("", "admin: Bool?");
+        create(product, Map.of("admin", recipe("admin"), "deletions", recipe("deletions")));
+        String refill = "UNWIND range(1, 20) AS i CREATE (:Product {sku: i, admin: true})";
+        String renamed = product.replace("Product", "Old");
+        String replaced = migrated(renamed.replace("Old", "Old @rename_from(\"Product\")"));
+        rows(agent, migrated(replaced, renamed + product.replace("interface Vip {}", "")), refill);
+        assertThat(failed(replaced)).containsExactly("admin", "deletions");
+
+        String dropped = migrated("node Other { k: I64 @key }");
+        rows(agent, migrated(dropped, product), refill);
+        assertThat(failed(dropped)).containsExactly("admin", "deletions");
+    }
+
+    @Test
     void baseIsTheHeadOfTheTargetAndOtherVersionsAreNotCached() throws IOException {
         create(
                 "",
@@ -334,6 +357,13 @@ final class VersionsInCypherTest {
                     .isEqualTo("forbidden");
         }
         String merge = "CALL hedgerow.merge('%s')".formatted(branch);
+        assertThat(
+                        server.tool(
+                                        agent,
+                                        "write",
+                                        Map.of("graph", name, "branch", "main", "cypher", merge))
+                                .body())
+                .contains("use the tools");
         assertThat(server.cypher(reader, name, "main", merge).code()).isEqualTo("forbidden");
         assertThat(server.post(graph + "/query", Map.of("cypher", merge, "readOnly", true)).code())
                 .isEqualTo("invalid_request");
@@ -374,6 +404,24 @@ final class VersionsInCypherTest {
         Answer refused = server.ask(limited, "POST", graph + "/queries/q/run", Map.of());
         assertThat(refused.code()).isEqualTo("forbidden");
         assertThat(refused.body()).doesNotContain(branch);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CALL hedgerow.branch.create('late')", "CREATE DATABASE `%s@late`"})
+    void callThatWasHeldBackEndsWithItsToken(String cypher) {
+        create("", Map.of());
+        Answer made =
+                ok(server.post("/v1/tokens", Map.of("name", "late" + serial, "right", "write")));
+        Answer late =
+                server.askLate(
+                        made.text("token"),
+                        "POST",
+                        graph + "/query",
+                        Map.of("cypher", cypher.formatted(name)),
+                        () -> ok(server.delete("/v1/tokens/" + made.text("id"))));
+        assertThat(rows(agent, "main", "CALL hedgerow.branches() YIELD name"))
+                .isEqualTo("[[main]]");
+        assertThat(late.status()).isEqualTo(401);
     }
 
     @Test
