@@ -88,6 +88,59 @@ def test_pagerank(graph: hedgerow.Graph, weight: str | None, damping: float) -> 
     assert found == pytest.approx(dict(zip(MODEL, ranks, strict=True)), abs=1e-8)
 
 
+@pytest.mark.parametrize("direction", ["OUTGOING", "INCOMING", "BOTH"])
+def test_personalized_pagerank(graph: hedgerow.Graph, direction: str) -> None:
+    edges = {"OUTGOING": MODEL, "INCOMING": MODEL.reverse(), "BOTH": undirected()}[direction]
+    matrix = nx.google_matrix(edges, personalization={3: 1, 70: 2.5}, nodelist=MODEL, weight="w")
+    rows = graph.query(
+        "MATCH (a:N {k: 3}), (b:N {k: 70}) CALL hedgerow.algo.pageRank({labels: ['N'],"
+        " types: ['E'], weight: 'w', direction: $direction, sources: [a, [b, 2.5]]})"
+        " YIELD node, score RETURN node.k, score",
+        {"direction": direction},
+        at="v1",
+    )
+    expected = dict(zip(MODEL, np.linalg.matrix_power(matrix, 256)[0], strict=True))
+    assert {row[0]: row[1] for row in rows} == pytest.approx(expected, abs=1e-8)
+
+
+@pytest.mark.parametrize("sources", ["[]", "[[a, 0]]", "[[a, -1]]", "[null]", "[a, p]"])
+def test_unusable_sources_are_an_error(graph: hedgerow.Graph, sources: str) -> None:
+    cypher = (
+        "MATCH (a:N {k: 3}), (p:Pair) CALL hedgerow.algo.pageRank({labels: ['N'], sources: "
+        + sources
+        + "}) YIELD score RETURN score"
+    )
+    with pytest.raises(hedgerow.HedgerowError, match="'sources'"):
+        graph.query(cypher, at="v1")
+
+
+@pytest.mark.parametrize("resolution", [1, 3])
+def test_leiden_has_connected_nested_levels(graph: hedgerow.Graph, resolution: int) -> None:
+    both = undirected()
+    levels = call(graph, "leiden", "levels", weight="w", resolution=resolution)
+    assert len(levels[0]) > 1
+    finer: set[frozenset[int]] = set()
+    for level in range(len(levels[0])):
+        found = groups({node: own[level] for node, own in levels.items()})
+        assert all(nx.is_connected(both.subgraph(each)) for each in found)
+        assert all(any(part <= whole for whole in found) for part in finer)
+        finer = found
+    assert finer == groups(call(graph, "leiden", "community", weight="w", resolution=resolution))
+    theirs = [nx.community.louvain_communities(both, "w", resolution, seed=n) for n in range(9)]
+    ours, *others = (nx.community.modularity(both, c, "w", resolution) for c in [finer, *theirs])
+    assert ours > np.median(others) - 0.02
+
+
+@pytest.mark.parametrize("name", ["leiden", "louvain"])
+def test_deleted_island_renames_no_community(graph: hedgerow.Graph, name: str) -> None:
+    branch = f"islands-{name}"
+    graph.create_branch(branch, at="v1")
+    graph.query("UNWIND range(-9, -1) AS k CREATE (:N {k: k})", at=branch)
+    cypher = f"CALL hedgerow.algo.{name}($o) YIELD node, community RETURN node.k, community"
+    more = {row[0]: row[1] for row in graph.query(cypher, {"o": CHOSEN}, at=branch)}
+    assert call(graph, name, "community").items() < more.items()
+
+
 def test_components(graph: hedgerow.Graph) -> None:
     expected = set(map(frozenset, nx.weakly_connected_components(MODEL)))
     assert groups(call(graph, "components", "component")) == expected

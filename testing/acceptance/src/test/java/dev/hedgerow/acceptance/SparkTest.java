@@ -170,7 +170,7 @@ final class SparkTest {
                 $ ! hedgerow analyze open pagerank --weight w --spark local
                 The weight 'w' of 2 relationships is not a number
                 $ hedgerow analyze open communities --spark local
-                hedgerow: GraphFrames has no Louvain
+                hedgerow: GraphFrames has no Leiden or Louvain
                 $ hedgerow analyze open %s --spark local
                 """
                         .formatted(arguments));

@@ -8,6 +8,7 @@ import java.util.Optional;
 enum Algorithm {
     PAGE_RANK("pageRank", "score", "F64", "weight damping iterations"),
     COMPONENTS("components", "component", "I64", ""),
+    LEIDEN("leiden", "community", "I64", "weight iterations"),
     LOUVAIN("louvain", "community", "I64", "weight"),
     LABEL_PROPAGATION("labelPropagation", "community", "I64", "weight iterations");
 
@@ -31,10 +32,13 @@ enum Algorithm {
             case "pagerank" -> PAGE_RANK;
             case "components" -> COMPONENTS;
             case "communities" ->
-                    switch (method.orElse("louvain")) {
+                    switch (method.orElse("leiden")) {
+                        case "leiden" -> LEIDEN;
                         case "louvain" -> LOUVAIN;
                         case "label-propagation" -> LABEL_PROPAGATION;
-                        default -> throw UsageErrors.of("--method is louvain or label-propagation");
+                        default ->
+                                throw UsageErrors.of(
+                                        "--method is leiden, louvain or label-propagation");
                     };
             default ->
                     throw UsageErrors.of(

@@ -51,7 +51,8 @@ public final class AnalyzeCommand {
             @Option(
                             names = "--method",
                             paramLabel = "NAME",
-                            description = "Of communities: louvain (default) or label-propagation")
+                            description =
+                                    "Of communities: leiden (default), louvain or label-propagation")
                     Optional<String> method,
             @Option(
                             names = "--branch",

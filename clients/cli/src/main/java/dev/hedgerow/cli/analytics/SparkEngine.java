@@ -160,8 +160,9 @@ record SparkEngine(
 
     /** Rejects what the node's procedures reject, before anything is exported. */
     private static void check(Analysis analysis, Schema schema) {
-        if (analysis.algorithm() == Algorithm.LOUVAIN) {
-            throw UsageErrors.of("GraphFrames has no Louvain: add --method label-propagation");
+        if (analysis.algorithm() == Algorithm.LEIDEN || analysis.algorithm() == Algorithm.LOUVAIN) {
+            throw UsageErrors.of(
+                    "GraphFrames has no Leiden or Louvain: add --method label-propagation");
         }
         if (analysis.options().get("damping") instanceof Double damping
                 && !(damping >= 0 && damping <= 1)) {

@@ -44,6 +44,11 @@ public final class EdgeList {
         return new int[length];
     }
 
+    long[] longs(int length) {
+        memory.reserve((long) Long.BYTES * length);
+        return new long[length];
+    }
+
     double[] doubles(int length) {
         memory.reserve((long) Double.BYTES * length);
         return new double[length];

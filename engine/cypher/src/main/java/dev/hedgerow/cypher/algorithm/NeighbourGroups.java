@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.algorithm;
 
+import java.util.function.IntConsumer;
 import java.util.function.IntToDoubleFunction;
 
 /**
@@ -48,6 +49,11 @@ final class NeighbourGroups {
         while (count > 0) {
             sums[found[--count]] = 0;
         }
+        add(node, groups);
+    }
+
+    /** Adds the weights of a further node to the sums. */
+    void add(int node, int[] groups) {
         graph.memory.budget().step(1L + offsets[node + 1] - offsets[node]);
         for (int position = offsets[node]; position < offsets[node + 1]; position++) {
             if (neighbours[position] != node && weights[position] > 0) {
@@ -56,6 +62,22 @@ final class NeighbourGroups {
                     found[count++] = group;
                 }
                 sums[group] += weights[position];
+            }
+        }
+    }
+
+    /** The groups that have a sum. */
+    void eachGroup(IntConsumer action) {
+        for (int i = 0; i < count; i++) {
+            action.accept(found[i]);
+        }
+    }
+
+    /** The other end of each edge with a weight. */
+    void eachNeighbour(int node, IntConsumer action) {
+        for (int position = offsets[node]; position < offsets[node + 1]; position++) {
+            if (weights[position] > 0) {
+                action.accept(neighbours[position]);
             }
         }
     }

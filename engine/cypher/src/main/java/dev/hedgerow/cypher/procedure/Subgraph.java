@@ -26,7 +26,7 @@ final class Subgraph {
     private static final int SORT_ENTRY_BYTES = 80;
 
     /** Keeps every sum of weights finite. */
-    private static final double WEIGHT_MAX = 1e100;
+    static final double WEIGHT_MAX = 1e100;
 
     private final Call call;
     private final GraphData graph;
@@ -127,19 +127,35 @@ final class Subgraph {
 
     /** The relationships among the nodes, whose ends are indexes of the array. */
     EdgeList edges(long[] chosen) {
+        return edges(chosen, Direction.OUTGOING);
+    }
+
+    /** The same as a walk in a direction follows them. */
+    EdgeList edges(long[] chosen, Direction direction) {
         var table = new int[Integer.highestOneBit(chosen.length + 1) * 4];
         Arrays.fill(table, -1);
         for (int index = 0; index < chosen.length; index++) {
             call.budget().step();
             table[slot(table, chosen, chosen[index])] = index;
         }
-        var edges = new EdgeList(chosen.length, relationships.size(nodes, nodes), call.memory());
+        var edges =
+                new EdgeList(
+                        chosen.length,
+                        relationships.size(nodes, nodes) * (direction == Direction.BOTH ? 2 : 1),
+                        call.memory());
         call.read(relationships.scan())
                 .forEach(each -> {
                     int source = table[slot(table, chosen, graph.source(each))];
                     int target = table[slot(table, chosen, graph.target(each))];
                     if (source >= 0 && target >= 0) {
-                        edges.add(source, target, weight.applyAsDouble(each));
+                        double value = weight.applyAsDouble(each);
+                        if (direction != Direction.INCOMING) {
+                            edges.add(source, target, value);
+                        }
+                        if (direction == Direction.INCOMING
+                                || (direction == Direction.BOTH && source != target)) {
+                            edges.add(target, source, value);
+                        }
                     }
                 });
         return edges;

@@ -123,10 +123,8 @@ final class ProcedureCheck {
 
     /** What replaces a name of Graph Data Science. */
     static String insteadOfGds(String name) {
-        String word =
-                Keywords.lower(name)
-                        .replace("leiden", "louvain")
-                        .replace("dijkstra", "shortestpath");
+        String word = Keywords.lower(name).replace("dijkstra", "shortestpath");
+
         if (word.contains(".similarity.")) {
             return "vector.similarity.cosine or vector.similarity.euclidean, because there is no Graph Data Science";
         }

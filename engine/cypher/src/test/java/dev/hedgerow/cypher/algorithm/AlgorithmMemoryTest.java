@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,10 @@ final class AlgorithmMemoryTest {
         List<Function<EdgeList, Object>> algorithms =
                 List.of(
                         Components::of,
-                        graph -> PageRank.of(graph, 0.85, 5, 0),
+                        graph -> PageRank.of(graph, Map.of(), 0.85, 5, 0),
+                        graph ->
+                                Leiden.of(
+                                        graph, new long[graph.nodes], new Leiden.Settings(1, 2, 0)),
                         graph -> Louvain.of(graph, 1),
                         graph -> LabelPropagation.of(graph, 5));
         for (var algorithm : algorithms) {
