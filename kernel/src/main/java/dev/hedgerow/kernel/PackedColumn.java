@@ -12,6 +12,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
+import java.time.temporal.TemporalAccessor;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,9 +113,9 @@ public final class PackedColumn {
 
     private static boolean hasNanos(@Nullable Object[] values) {
         for (Object value : values) {
-            if ((value instanceof ZonedDateTime zoned && zoned.getNano() % NANOS_PER_MICRO != 0)
-                    || (value instanceof LocalDateTime local
-                            && local.getNano() % NANOS_PER_MICRO != 0)) {
+            if ((value instanceof ZonedDateTime || value instanceof LocalDateTime)
+                    && ((TemporalAccessor) value).get(ChronoField.NANO_OF_SECOND) % NANOS_PER_MICRO
+                            != 0) {
                 return true;
             }
         }

@@ -93,7 +93,9 @@ public final class CellViews {
     /** Writes rows to a stream: a line for each, or batches of columns. */
     void write(List<List<@Nullable Object>> rows, LineSink lines) {
         if (!form.packed()) {
-            rows.forEach(row -> lines.line(row(row)));
+            for (List<@Nullable Object> row : rows) {
+                lines.line(row(row));
+            }
             return;
         }
         for (int first = 0; first < rows.size(); first += BATCH_ROWS) {
