@@ -31,6 +31,13 @@ final class EndpointsTest {
             Map.of(
                     "for the views of the console",
                     List.of("BEGIN_SESSION", "WATCH_ALL", "CHECK_QUERY", "COMPARE", "SLOW_QUERIES"),
+                    "a program holds them across requests",
+                    List.of(
+                            "BEGIN_TRANSACTION",
+                            "RUN_STATEMENT",
+                            "RENEW_TRANSACTION",
+                            "COMMIT_TRANSACTION",
+                            "ROLL_BACK_TRANSACTION"),
                     "agents use them through MCP",
                     List.of("REMEMBER", "FORGET", "RECALL", "QUERY_MEMORY"),
                     "for other programs: nodes, probes, Prometheus, generators, consumers of changes",
