@@ -39,6 +39,15 @@ public final class GraphTour {
                                     "cypher",
                                     "CREATE (:Town {code: '%s'})".formatted(branch))));
         }
+        String transaction =
+                SHOP
+                        + "/transactions/"
+                        + ok(server.post(SHOP + "/transactions", Map.of("at", "other"))).text("id");
+        ok(
+                server.post(
+                        transaction + "/statements",
+                        Map.of("number", 1, "cypher", "CREATE (:Town {code: 'T'})")));
+        ok(server.post(transaction + "/commit", null));
         review = ok(server.post(SHOP + "/reviews", Map.of("from", "third"))).text("id");
         ok(server.post(SHOP + "/tags", Map.of("name", "v1")));
         ok(server.post(SHOP + "/release", Map.of("action", "promote", "branch", "other")));
@@ -69,13 +78,17 @@ public final class GraphTour {
         }
     }
 
-    /** All but those that end the graph, its name or a part of it. */
+    /**
+     * All but those that end the graph, its name or a part of it, and those of transactions, of
+     * which it has one already.
+     */
     public List<HttpRoute> routes() {
         return server.routes().stream()
                 .filter(route ->
                         route.path().startsWith("/v1/graphs/{graph}")
                                 && !route.method().equals("DELETE")
-                                && !route.path().endsWith("/rename"))
+                                && !route.path().endsWith("/rename")
+                                && !route.path().contains("/transactions"))
                 .toList();
     }
 

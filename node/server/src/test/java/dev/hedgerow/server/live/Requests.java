@@ -47,6 +47,11 @@ public final class Requests {
         bodies.put(graph + "/merge/preview", Map.of("from", "agent/one"));
         bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
+        bodies.put(graph + "/transactions", Map.of("leaseMs", 100));
+        String transaction = graph + "/transactions/{transaction}";
+        bodies.put(transaction + "/statements", Map.of("number", 1, "cypher", "RETURN 1"));
+        bodies.put(transaction + "/commit", "");
+        bodies.put(transaction + "/renew", "");
         String review = graph + "/reviews/{review}";
         bodies.put(
                 review + "/leave-out", Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000"));
