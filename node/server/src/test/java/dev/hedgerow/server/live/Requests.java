@@ -47,11 +47,7 @@ public final class Requests {
         bodies.put(graph + "/merge/preview", Map.of("from", "agent/one"));
         bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
-        bodies.put(graph + "/transactions", Map.of("leaseMs", 100));
-        String transaction = graph + "/transactions/{transaction}";
-        bodies.put(transaction + "/statements", Map.of("number", 1, "cypher", "RETURN 1"));
-        bodies.put(transaction + "/commit", "");
-        bodies.put(transaction + "/renew", "");
+        putTransactions(bodies, graph + "/transactions");
         String review = graph + "/reviews/{review}";
         bodies.put(
                 review + "/leave-out", Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000"));
@@ -199,5 +195,12 @@ public final class Requests {
                         "a",
                         "publicUrl",
                         "https://b.example"));
+    }
+
+    private static void putTransactions(Map<String, Object> bodies, String all) {
+        bodies.put(all, Map.of("leaseMs", 100));
+        bodies.put(all + "/{transaction}/statements", Map.of("number", 1, "cypher", "RETURN 1"));
+        bodies.put(all + "/{transaction}/commit", "");
+        bodies.put(all + "/{transaction}/renew", "");
     }
 }

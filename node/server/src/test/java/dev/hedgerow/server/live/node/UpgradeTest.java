@@ -266,16 +266,18 @@ class UpgradeTest {
             assertThat(cypher(node, "notes", "main", "MATCH (n) RETURN count(n)"))
                     .hasToString("[[3]]");
 
-            // a day after the release both have expired, so the stored request runs as a new one
+            // A day after the release the delivery has expired, and the task has run or expired
+            // too.
             for (String operation : List.of("task", "delivery")) {
-                node.ended(
-                        ok(node.post(
-                                        "/v1/operations/%s/cancel"
-                                                .formatted(expected.get(operation).asString()),
-                                        null))
-                                .text("id"));
+                String id = expected.get(operation).asString();
+                assertThat(node.post("/v1/operations/%s/cancel".formatted(id), null).status())
+                        .isIn(200, 202, 409);
+                node.ended(id);
             }
-            succeed(node, "/v1/operations/%s/retry".formatted(expected.get("task").asString()));
+            String task = expected.get("task").asString();
+            if (!node.ended(task).get("state").asString().equals("succeeded")) {
+                succeed(node, "/v1/operations/%s/retry".formatted(task));
+            }
         }
 
         checkCopies(archive, expected);
