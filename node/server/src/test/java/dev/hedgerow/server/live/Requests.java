@@ -30,7 +30,7 @@ public final class Requests {
     public static final Map<String, Object> WEBHOOK =
             Map.of("url", "http://127.0.0.1:1", "events", List.of("graph.stale"));
 
-    public static final Map<String, Object> BODIES = bodies();
+    public static final Map<String, Object> BODIES = withTransactions(bodies());
 
     private Requests() {}
 
@@ -47,7 +47,7 @@ public final class Requests {
         bodies.put(graph + "/merge/preview", Map.of("from", "agent/one"));
         bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
-        putTransactions(bodies, graph + "/transactions");
+
         String review = graph + "/reviews/{review}";
         bodies.put(
                 review + "/leave-out", Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000"));
@@ -197,10 +197,12 @@ public final class Requests {
                         "https://b.example"));
     }
 
-    private static void putTransactions(Map<String, Object> bodies, String all) {
+    private static Map<String, Object> withTransactions(Map<String, Object> bodies) {
+        String all = "POST /v1/graphs/{graph}/transactions";
         bodies.put(all, Map.of("leaseMs", 100));
         bodies.put(all + "/{transaction}/statements", Map.of("number", 1, "cypher", "RETURN 1"));
         bodies.put(all + "/{transaction}/commit", "");
         bodies.put(all + "/{transaction}/renew", "");
+        return bodies;
     }
 }
