@@ -47,7 +47,6 @@ public final class Requests {
         bodies.put(graph + "/merge/preview", Map.of("from", "agent/one"));
         bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
-
         String review = graph + "/reviews/{review}";
         bodies.put(
                 review + "/leave-out", Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000"));
