@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.batch.BatchedQuery;
+import dev.hedgerow.cypher.gds.Gds;
 import dev.hedgerow.cypher.gq.GqFile;
 import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.parser.CypherParser;
@@ -98,6 +99,13 @@ public final class Cypher {
         return QueryMode.database(text);
     }
 
+    /**
+     * Whether a statement can use a {@link ProjectionCatalog}, so that it must run where that is.
+     */
+    public static boolean mayUseProjections(String text) {
+        return Gds.occursIn(text);
+    }
+
     /** A statement as logs and lists may show it. */
     public static String withoutPassword(String text) {
         return CypherParser.withoutPassword(text);
@@ -167,7 +175,7 @@ public final class Cypher {
 
     private static boolean isImpure(String function, int arguments) {
         return function.matches(
-                        "rand|randomuuid|apoc\\.(create|cypher|date|node)\\..*|timestamp|.*\\.(realtime|statement|transaction)")
+                        "rand|randomuuid|gds\\..*|apoc\\.(create|cypher|date|node)\\..*|timestamp|.*\\.(realtime|statement|transaction)")
                 || (arguments == 0 && function.matches("date|(local)?(date)?time"))
                 || (arguments == 1 && function.endsWith(".truncate"));
     }

@@ -61,6 +61,27 @@ public interface Dbms {
         throw HedgerowException.of(Failure.FORBIDDEN, "A check or comparison cannot read reviews.");
     }
 
+    /** The caller's projections for the graph and view of the statement. */
+    default ProjectionCatalog projections() {
+        throw HedgerowException.of(
+                Failure.FORBIDDEN,
+                "A stored query, check or comparison has no projections. Use the procedures of hedgerow.algo.");
+    }
+
+    /** Marks the beginning of a statement that can run again. Its caller closes the result. */
+    default Savepoint savepoint() {
+        return new Savepoint() {};
+    }
+
+    /** The state outside the graph that a statement can change: the {@link #projections}. */
+    interface Savepoint extends AutoCloseable {
+        /** Undoes what the statement has changed so far. */
+        default void restore() {}
+
+        @Override
+        default void close() {}
+    }
+
     static HedgerowException refused() {
         return HedgerowException.of(
                 Failure.FORBIDDEN,

@@ -23,6 +23,18 @@ public interface GraphHistory {
     /** For a graph without versions. */
     GraphHistory NONE = new GraphHistory() {};
 
+    /** The committed version that the statement reads. */
+    default Version current() {
+        throw absent();
+    }
+
+    /**
+     * A commit as it is after some erasures.
+     *
+     * @param epoch grows with each erasure of the graph
+     */
+    record Version(String commit, long epoch) {}
+
     /** The changes from the statement's base to its version. */
     default Rows<Change> changes(ResourceAccount account) {
         throw absent();

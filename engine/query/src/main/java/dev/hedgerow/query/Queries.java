@@ -424,6 +424,16 @@ public final class Queries {
         return scheduler.runWithoutSlot(new WorkScheduler.Job(owner), work);
     }
 
+    /**
+     * Takes working memory for data that outlasts all transactions.
+     *
+     * @return gives the memory back
+     * @throws HedgerowException OVERLOADED
+     */
+    public Runnable retain(String owner, long bytes) {
+        return scheduler.retain(owner, bytes);
+    }
+
     public QueryLoad load() {
         return scheduler.load();
     }

@@ -50,6 +50,11 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     /** Each revision has two states of a row, and those of the commits that it has merged. */
     private static final int REVISIONS = 16;
 
+    @Override
+    public Version current() {
+        return new Version(version.commit().toString(), version.epoch());
+    }
+
     private Graph graph() {
         return call.graph();
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
@@ -81,7 +82,9 @@ final class Update {
 
     /** Runs the statement in an explicit transaction. */
     Result run() {
-        return workspace.run(() -> executor.admitted(call, this::execute), call.waitLimit());
+        try (Dbms.Savepoint savepoint = call.request().dbms().savepoint()) {
+            return workspace.run(() -> attempt(savepoint), call.waitLimit());
+        }
     }
 
     /** Runs a statement that commits itself, once or in batches. */
@@ -93,11 +96,12 @@ final class Update {
 
     /** Runs and commits the statement as a transaction of its own. */
     Result runAndCommit() {
-        Workspace.Outcome<Result> outcome =
-                workspace.runAndCommit(
-                        () -> executor.admitted(call, this::execute),
-                        this::signature,
-                        call.waitLimit());
+        Workspace.Outcome<Result> outcome;
+        try (Dbms.Savepoint savepoint = call.request().dbms().savepoint()) {
+            outcome =
+                    workspace.runAndCommit(
+                            () -> attempt(savepoint), this::signature, call.waitLimit());
+        }
         Result result = outcome.result();
         return outcome.commit()
                 .map(commit ->
@@ -148,6 +152,11 @@ final class Update {
                 yield value.getClass().getSimpleName() + text.length() + ":" + text;
             }
         };
+    }
+
+    private Draft<Result> attempt(Dbms.Savepoint savepoint) {
+        savepoint.restore();
+        return executor.admitted(call, this::execute);
     }
 
     private Draft<Result> execute(Call admitted) {

@@ -333,6 +333,11 @@ public final class Databases {
         }
 
         @Override
+        public String client() {
+            return principal.credential().client();
+        }
+
+        @Override
         public Optional<String> commitKey() {
             return principal.own(commitKeys.get());
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.algorithm;
 
+import dev.hedgerow.cypher.value.Reservation;
 import java.util.Arrays;
 
 /**
@@ -8,17 +9,32 @@ import java.util.Arrays;
 public final class Components {
     private Components() {}
 
-    public static int[] of(EdgeList graph) {
-        int[] parents = graph.singletons();
-        for (int edge = 0; edge < graph.size; edge++) {
-            graph.step();
-            int one = root(parents, graph.sources[edge]);
-            int other = root(parents, graph.targets[edge]);
-            parents[Math.max(one, other)] = Math.min(one, other);
+    /** Chooses edges. */
+    @FunctionalInterface
+    interface Filter {
+        boolean accepts(int source, int position);
+    }
+
+    public static Partition of(CsrGraph graph, Reservation memory) {
+        return new Partition(
+                roots(graph, (_, _) -> true, new CountedArrays(graph.nodes(), memory)), memory);
+    }
+
+    /** The first node of each node's component. */
+    static int[] roots(CsrGraph graph, Filter edges, CountedArrays arrays) {
+        int[] parents = arrays.singletons();
+        for (int node = 0; node < graph.nodes(); node++) {
+            arrays.step(1L + graph.offsets[node + 1] - graph.offsets[node]);
+            for (int at = graph.offsets[node]; at < graph.offsets[node + 1]; at++) {
+                if (edges.accepts(node, at)) {
+                    int one = root(parents, node);
+                    int other = root(parents, graph.targets[at]);
+                    parents[Math.max(one, other)] = Math.min(one, other);
+                }
+            }
         }
         // a parent precedes its children, so it points to its root already
         Arrays.setAll(parents, node -> parents[parents[node]]);
-        graph.renumber(parents);
         return parents;
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.algorithm;
 
+import dev.hedgerow.cypher.value.Reservation;
 import java.util.Arrays;
 
 /**
@@ -9,21 +10,24 @@ import java.util.Arrays;
 public final class LabelPropagation {
     private LabelPropagation() {}
 
-    public static int[] of(EdgeList graph, long iterations) {
-        var votes = new NeighbourGroups(graph);
-        int[] labels = graph.singletons();
-        int[] next = graph.ints(graph.nodes);
+    /**
+     * @param graph undirected
+     */
+    public static Partition of(CsrGraph graph, long iterations, Reservation memory) {
+        var arrays = new CountedArrays(graph.nodes(), memory);
+        var votes = new NeighbourGroups(graph, arrays);
+        int[] labels = arrays.singletons();
+        int[] next = arrays.ints();
         for (long iteration = 0; iteration < iterations; iteration++) {
-            for (int node = 0; node < graph.nodes; node++) {
+            for (int node = 0; node < graph.nodes(); node++) {
                 votes.collect(node, labels);
                 next[node] = votes.best(votes::weight, labels[node]);
             }
             if (Arrays.equals(labels, next)) {
                 break;
             }
-            System.arraycopy(next, 0, labels, 0, graph.nodes);
+            System.arraycopy(next, 0, labels, 0, graph.nodes());
         }
-        graph.renumber(labels);
-        return labels;
+        return new Partition(labels, memory);
     }
 }

@@ -4,9 +4,7 @@ import dev.hedgerow.cypher.value.Reservation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -14,133 +12,121 @@ import java.util.stream.IntStream;
  * to Leiden", 2019).
  *
  * <p>Each level moves nodes between communities, refines each community into well-connected parts,
- * and contracts these parts. The refinement is greedy. Chance only orders the nodes, by a hash of
- * their keys, so a node without edges changes nothing for the others.
+ * and contracts these parts. All chance is a hash of the seed and of the nodes' keys, so a node
+ * without edges changes nothing for the others.
  */
 public final class Leiden {
-    /** A smaller gain, relative to the node's degree, is rounding noise. */
-    private static final double GAIN_MIN = 1e-12;
+    /** The iterations after which six public graphs were within 0.01 of igraph's modularity. */
+    public static final long ITERATIONS = 4;
 
-    private final EdgeList graph;
-    private final Level finest;
+    /** The paper's value of {@link Settings#randomness}. */
+    public static final double RANDOMNESS = 0.01;
+
+    public static final double TOLERANCE = 1e-4;
+
+    private final Level level;
+    private final long[] keys;
+    private final int[] communities;
+    private final int[] order;
+    private final double randomness;
+    private final long seed;
 
     /** The resolution, divided by the sum of all degrees. */
     private final double scale;
 
     /**
      * @param resolution above 1 for smaller communities
-     * @param iterations each begins with the communities of the one before
+     * @param randomness the temperature of the refinement, in units of weight; 0 makes it greedy
+     * @param iterations at most; each begins with the communities of the one before
+     * @param tolerance the least modularity that an iteration or a level must add
      */
-    public record Settings(double resolution, long iterations, long seed) {}
+    public record Settings(
+            double resolution, double randomness, long iterations, double tolerance, long seed) {}
 
-    /**
-     * A graph whose nodes are groups of the original ones. The degrees include the edges within a
-     * group.
-     */
-    private static final class Level {
-        private final NeighbourGroups adjacent;
-        private final double[] degrees;
-        private final long[] keys;
-
-        Level(NeighbourGroups adjacent, double[] degrees, long[] keys) {
-            this.adjacent = adjacent;
-            this.degrees = degrees;
-            this.keys = keys;
-        }
-    }
-
-    private Leiden(EdgeList graph, long[] keys, double resolution) {
-        this.graph = graph;
-        double[] degrees = graph.doubles(graph.nodes);
-        for (int edge = 0; edge < graph.size; edge++) {
-            graph.step();
-            degrees[graph.sources[edge]] += graph.weights[edge];
-            degrees[graph.targets[edge]] += graph.weights[edge];
-        }
-        double sum = Arrays.stream(degrees).sum();
-        this.scale = sum > 0 ? resolution / sum : 0;
-        this.finest = new Level(new NeighbourGroups(graph), degrees, keys);
+    private Leiden(Level level, long[] keys, int[] communities, Settings settings, long seed) {
+        this.level = level;
+        this.keys = keys;
+        this.communities = communities;
+        this.seed = seed;
+        randomness = settings.randomness();
+        scale = level.total > 0 ? settings.resolution() / level.total : 0;
+        long[] sorted = level.arrays.longs();
+        Arrays.setAll(sorted, node -> (mix(keys[node] ^ seed) << Integer.SIZE) | node);
+        Arrays.sort(sorted);
+        order = level.arrays.ints();
+        Arrays.setAll(order, position -> (int) sorted[position]);
     }
 
     /**
-     * The community of each node at each level, finest first. There is at least one level, and each
-     * community lies within one of the next level.
-     *
+     * @param graph undirected
      * @param keys identify the nodes, independently of the other nodes
      */
-    public static List<int[]> of(EdgeList graph, long[] keys, Settings settings) {
-        var leiden = new Leiden(graph, keys, settings.resolution());
-        int[] communities = graph.singletons();
-        for (long iteration = 1; iteration < settings.iterations(); iteration++) {
-            leiden.iterate(communities, mix(settings.seed()) + iteration, _ -> {});
-        }
-        var levels = new ArrayList<int[]>();
-        leiden.iterate(
-                communities,
-                mix(settings.seed()),
-                level -> {
-                    levels.add(graph.ints(graph.nodes));
-                    System.arraycopy(level, 0, levels.getLast(), 0, graph.nodes);
-                });
-        return levels.isEmpty() ? List.of(communities) : levels;
-    }
-
-    /** Improves the communities in place, and reports the groups of each contraction. */
-    private void iterate(int[] result, long seed, Consumer<int[]> levels) {
-        var memory = new Reservation(graph.memory.budget());
-        try {
-            Level level = finest;
-            var scratch = new EdgeList(graph.nodes, 0, memory);
-            int[] communities = scratch.ints(graph.nodes);
-            System.arraycopy(result, 0, communities, 0, graph.nodes);
-            Arrays.setAll(result, node -> node);
-            while (true) {
-                int[] order = order(scratch, level, seed);
-                move(scratch, level, communities, order);
-                int[] parts = refine(scratch, level, communities, order);
-                int count = scratch.renumber(parts);
-                if (count == scratch.nodes) {
-                    parts = connectedParts(scratch, level, communities);
-                    count = scratch.renumber(parts);
-                }
-                if (count == scratch.nodes) {
-                    return;
-                }
-                int[] groups = parts;
-                Arrays.setAll(result, node -> groups[result[node]]);
-                levels.accept(result);
-                // A level stays in memory until the next one is complete.
-                Reservation previous = memory;
-                memory = new Reservation(previous.budget());
-                try {
-                    scratch.renumber(communities);
-                    scratch = new EdgeList(count, 0, memory);
-                    communities = inherited(scratch, communities, groups);
-                    level = contracted(new EdgeList(count, 0, memory), level, groups);
-                } finally {
-                    previous.clear();
-                }
+    public static Hierarchy of(CsrGraph graph, long[] keys, Settings settings, Reservation memory) {
+        int[] communities = new CountedArrays(graph.nodes(), memory).singletons();
+        double before = Double.NEGATIVE_INFINITY;
+        for (long iteration = 1; ; iteration++) {
+            var own = new Reservation(memory.budget());
+            var first =
+                    new Leiden(
+                            Level.of(graph, memory.budget()),
+                            keys,
+                            communities.clone(),
+                            settings,
+                            mix(mix(settings.seed()) + iteration));
+            List<Hierarchy.Scored> levels = iterate(first, communities, settings, own);
+            long bytes = own.bytes();
+            own.clear();
+            boolean hasConverged = levels.getLast().modularity() - before < settings.tolerance();
+            if (hasConverged || iteration >= settings.iterations()) {
+                memory.reserve(bytes);
+                return new Hierarchy(levels, hasConverged).distinct(settings.tolerance());
             }
-        } finally {
-            memory.clear();
+            before = levels.getLast().modularity();
         }
     }
 
-    private static int[] inherited(EdgeList next, int[] communities, int[] groups) {
-        int[] inherited = next.ints(next.nodes);
-        for (int node = 0; node < groups.length; node++) {
+    /**
+     * Returns the groups of each contraction.
+     *
+     * @param result receives the last of them
+     */
+    private static List<Hierarchy.Scored> iterate(
+            Leiden first, int[] result, Settings settings, Reservation memory) {
+        var levels = new ArrayList<Hierarchy.Scored>();
+        Arrays.setAll(result, node -> node);
+        for (Leiden step = first; ; ) {
+            Level level = step.level;
+            step.move();
+            int[] refined = step.refine();
+            int[] parts =
+                    level.arrays.renumber(refined) < level.nodes()
+                            ? refined
+                            : step.connectedParts();
+            int count = level.arrays.renumber(parts);
+            if (count == level.nodes() && !levels.isEmpty()) {
+                level.free();
+                return levels;
+            }
+            Arrays.setAll(result, node -> parts[result[node]]);
+            step = step.contracted(parts, count, settings);
+            levels.add(
+                    new Hierarchy.Scored(
+                            new Partition(result, memory),
+                            step.level.modularity(settings.resolution())));
+        }
+    }
+
+    /** A group inherits the community of its nodes, and the key of its first one. */
+    private Leiden contracted(int[] groups, int count, Settings settings) {
+        level.arrays.renumber(communities);
+        Level next = level.contracted(groups, count);
+        int[] inherited = next.arrays.ints();
+        long[] firstKeys = next.arrays.longs();
+        for (int node = groups.length - 1; node >= 0; node--) {
             inherited[groups[node]] = communities[node];
+            firstKeys[groups[node]] = keys[node];
         }
-        return inherited;
-    }
-
-    private static int[] order(EdgeList scratch, Level level, long seed) {
-        long[] sorted = scratch.longs(scratch.nodes);
-        Arrays.setAll(sorted, node -> (mix(level.keys[node] ^ mix(seed)) << Integer.SIZE) | node);
-        Arrays.sort(sorted);
-        int[] order = scratch.ints(scratch.nodes);
-        Arrays.setAll(order, position -> (int) sorted[position]);
-        return order;
+        return new Leiden(next, firstKeys, inherited, settings, seed);
     }
 
     /** The finalizer of SplitMix64 (Steele, Lea and Flood, OOPSLA 2014). */
@@ -150,43 +136,39 @@ public final class Leiden {
         return mixed ^ (mixed >>> 31);
     }
 
-    private static double[] totals(EdgeList scratch, Level level, int[] groups) {
-        double[] totals = scratch.doubles(scratch.nodes);
-        for (int node = 0; node < scratch.nodes; node++) {
-            totals[groups[node]] += level.degrees[node];
-        }
-        return totals;
-    }
-
     /**
      * Moves each node to the adjacent or empty community that gains most, and then visits again the
      * neighbours that it has left.
      */
-    private void move(EdgeList scratch, Level level, int[] communities, int[] order) {
-        int nodes = scratch.nodes;
-        double[] totals = totals(scratch, level, communities);
-        int[] sizes = scratch.ints(nodes);
+    private void move() {
+        NeighbourGroups adjacent = level.adjacent;
+        double[] totals = level.totals(communities);
+        int[] sizes = level.arrays.ints();
         Arrays.stream(communities).forEach(community -> sizes[community]++);
-        var empty = new DistinctQueue(scratch);
-        IntStream.range(0, nodes).filter(community -> sizes[community] == 0).forEach(empty::add);
-        var waiting = new DistinctQueue(scratch);
+        var empty = new DistinctQueue(level.arrays);
+        IntStream.range(0, sizes.length)
+                .filter(community -> sizes[community] == 0)
+                .forEach(empty::add);
+        var waiting = new DistinctQueue(level.arrays);
         Arrays.stream(order).forEach(waiting::add);
         while (waiting.size > 0) {
             int node = waiting.remove();
             int own = communities[node];
             double degree = level.degrees[node];
             totals[own] -= degree;
-            level.adjacent.collect(node, communities);
-            IntToDoubleFunction gain =
-                    community ->
-                            level.adjacent.weight(community) - scale * degree * totals[community];
-            int best = level.adjacent.best(gain, own);
-            double least = gain.applyAsDouble(own) + GAIN_MIN * degree;
-            if (gain.applyAsDouble(best) < 0 && least < 0 && sizes[own] > 1) {
-                best = empty.remove();
-            } else if (gain.applyAsDouble(best) <= least) {
-                best = own;
+            adjacent.collect(node, communities);
+            int best = own;
+            double highest =
+                    adjacent.weight(own) - scale * degree * totals[own] + Level.GAIN_MIN * degree;
+            for (int i = 0; i < adjacent.count(); i++) {
+                int other = adjacent.group(i);
+                double gain = adjacent.weight(other) - scale * degree * totals[other];
+                if (gain > highest) {
+                    best = other;
+                    highest = gain;
+                }
             }
+            best = highest < 0 && sizes[own] > 1 ? empty.remove() : best;
             totals[best] += degree;
             if (best != own) {
                 communities[node] = best;
@@ -194,100 +176,98 @@ public final class Leiden {
                 if (--sizes[own] == 0) {
                     empty.add(own);
                 }
-                level.adjacent.eachNeighbour(
-                        node,
-                        other -> {
-                            if (communities[other] != communities[node]) {
-                                waiting.add(other);
-                            }
-                        });
+                CsrGraph graph = level.graph;
+                for (int at = graph.offsets[node]; at < graph.offsets[node + 1]; at++) {
+                    if (communities[graph.targets[at]] != best) {
+                        waiting.add(graph.targets[at]);
+                    }
+                }
             }
         }
     }
 
     /**
-     * Lets each node that is still alone join the best adjacent part of its community, if both are
-     * well connected to the rest of it.
+     * Lets each node that is still alone join an adjacent part of its community without a loss, if
+     * both are well connected to the rest of it.
      */
-    private int[] refine(EdgeList scratch, Level level, int[] communities, int[] order) {
+    private int[] refine() {
         NeighbourGroups adjacent = level.adjacent;
-        double[] whole = totals(scratch, level, communities);
-        int[] parts = scratch.singletons();
-        double[] totals = totals(scratch, level, parts);
-        double[] cuts = scratch.doubles(scratch.nodes);
-        for (int node = 0; node < scratch.nodes; node++) {
-            adjacent.collect(node, communities);
-            cuts[node] = adjacent.weight(communities[node]);
-        }
+        double[] whole = level.totals(communities);
+        int[] parts = level.arrays.singletons();
+        double[] totals = level.totals(parts);
+        double[] cuts = cuts();
+        boolean[] isJoined = level.arrays.booleans();
         // A part has the number of its first node, which never leaves it.
         IntPredicate isWellConnected =
                 part ->
                         cuts[part]
                                 >= scale * totals[part] * (whole[communities[part]] - totals[part]);
         for (int node : order) {
-            double degree = level.degrees[node];
-            if (totals[node] != degree || !isWellConnected.test(node)) {
+            if (isJoined[node] || !isWellConnected.test(node)) {
                 continue;
             }
+            double degree = level.degrees[node];
             adjacent.collect(node, parts);
-            IntToDoubleFunction gain =
-                    part ->
-                            communities[part] == communities[node] && isWellConnected.test(part)
-                                    ? adjacent.weight(part) - scale * degree * totals[part]
-                                    : -1;
-            int best = adjacent.best(gain, node);
-            if (best != node && gain.applyAsDouble(best) >= 0) {
+            int best = node;
+            double highest = Double.NEGATIVE_INFINITY;
+            for (int i = 0; i < adjacent.count(); i++) {
+                int part = adjacent.group(i);
+                if (communities[part] != communities[node]) {
+                    continue;
+                }
+                double gain = adjacent.weight(part) - scale * degree * totals[part];
+                if (gain >= 0 && isWellConnected.test(part)) {
+                    double score = gain + randomness * gumbel(node, part);
+                    best = score > highest ? part : best;
+                    highest = Math.max(score, highest);
+                }
+            }
+            if (best != node) {
                 parts[node] = best;
-                totals[best] = Math.max(totals[best] + degree, Math.nextUp(totals[best]));
+                isJoined[best] = true;
+                totals[best] += degree;
                 cuts[best] += cuts[node] - 2 * adjacent.weight(best);
             }
         }
         return parts;
     }
 
-    /** When no node joins a part, the connected parts of the communities are contracted. */
-    private static int[] connectedParts(EdgeList scratch, Level level, int[] communities) {
-        var inner = new EdgeList(scratch.nodes, 0, scratch.memory);
-        IntStream.range(0, scratch.nodes)
-                .forEach(node ->
-                        level.adjacent.eachNeighbour(
-                                node,
-                                other -> {
-                                    if (node < other && communities[node] == communities[other]) {
-                                        inner.add(node, other, 1);
-                                    }
-                                }));
-        return Components.of(inner);
+    /** The weight from each node to the rest of its community. */
+    private double[] cuts() {
+        CsrGraph graph = level.graph;
+        double[] cuts = level.arrays.doubles();
+        for (int node = 0; node < cuts.length; node++) {
+            level.arrays.step(1L + graph.offsets[node + 1] - graph.offsets[node]);
+            double sum = 0;
+            for (int at = graph.offsets[node]; at < graph.offsets[node + 1]; at++) {
+                int other = graph.targets[at];
+                sum +=
+                        other != node && communities[other] == communities[node]
+                                ? graph.weight(at)
+                                : 0;
+            }
+            cuts[node] = sum;
+        }
+        return cuts;
     }
 
     /**
-     * @param edges receives one edge for each pair of adjacent groups
+     * With this noise, the part of the highest score is drawn in proportion to {@code exp(gain /
+     * randomness)}: the Gumbel-max trick (Gumbel, 1954).
      */
-    private static Level contracted(EdgeList edges, Level level, int[] groups) {
-        double[] degrees = edges.doubles(edges.nodes);
-        long[] keys = edges.longs(edges.nodes);
-        int[] first = edges.ints(edges.nodes);
-        int[] next = edges.ints(groups.length);
-        Arrays.fill(first, -1);
-        for (int node = groups.length - 1; node >= 0; node--) {
-            next[node] = first[groups[node]];
-            first[groups[node]] = node;
-            degrees[groups[node]] += level.degrees[node];
-            keys[groups[node]] = level.keys[node];
-        }
-        IntStream.range(0, edges.nodes)
-                .forEach(group -> {
-                    level.adjacent.collect(first[group], groups);
-                    for (int member = next[first[group]]; member >= 0; member = next[member]) {
-                        level.adjacent.add(member, groups);
-                    }
-                    level.adjacent.eachGroup(other -> {
-                        if (group < other) {
-                            edges.add(group, other, level.adjacent.weight(other));
-                        }
-                    });
-                });
-        return new Level(new NeighbourGroups(edges), degrees, keys);
+    private double gumbel(int node, int part) {
+        double uniform = ((mix(mix(keys[node] + seed) ^ keys[part]) >>> 12) + 0.5) * 0x1p-52;
+        return -StrictMath.log(-StrictMath.log(uniform));
+    }
+
+    /** When no node joins a part, the connected parts of the communities are contracted. */
+    private int[] connectedParts() {
+        CsrGraph graph = level.graph;
+        return Components.roots(
+                graph,
+                (node, at) ->
+                        graph.weight(at) > 0 && communities[node] == communities[graph.targets[at]],
+                level.arrays);
     }
 
     /** A queue of nodes or communities that has each at most once. */
@@ -297,22 +277,22 @@ public final class Leiden {
         private int head;
         private int size;
 
-        DistinctQueue(EdgeList scratch) {
-            ring = scratch.ints(scratch.nodes);
-            scratch.memory.reserve(scratch.nodes);
-            contained = new boolean[scratch.nodes];
+        DistinctQueue(CountedArrays arrays) {
+            ring = arrays.ints();
+            contained = arrays.booleans();
         }
 
         void add(int element) {
             if (!contained[element]) {
                 contained[element] = true;
-                ring[(int) (((long) head + size++) % ring.length)] = element;
+                int tail = head - ring.length + size++;
+                ring[tail < 0 ? tail + ring.length : tail] = element;
             }
         }
 
         int remove() {
             int element = ring[head];
-            head = (head + 1) % ring.length;
+            head = head + 1 == ring.length ? 0 : head + 1;
             size--;
             contained[element] = false;
             return element;

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.algorithm;
 
 import dev.hedgerow.cypher.value.Reservation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
@@ -10,70 +11,66 @@ import java.util.function.IntToDoubleFunction;
  * communities. Nodes are visited in order, without randomness.
  */
 public final class Louvain {
-    /** A smaller gain, relative to the node's degree, is rounding noise. */
-    private static final double GAIN_MIN = 1e-12;
-
-    private static final int SWEEPS_MAX = 20;
-
     private Louvain() {}
 
     /**
      * @param resolution above 1 for smaller communities
+     * @param sweeps over all nodes of a level, at most
+     * @param tolerance a level ends with the sweep that gains no more modularity than this
      */
-    public static int[] of(EdgeList graph, double resolution) {
-        int[] result = graph.singletons();
-        int count = graph.nodes;
+    public record Settings(double resolution, long sweeps, double tolerance) {}
+
+    /**
+     * @param graph undirected
+     */
+    public static Hierarchy of(CsrGraph graph, Settings settings, Reservation memory) {
+        int[] result = new CountedArrays(graph.nodes(), memory).singletons();
+        var levels = new ArrayList<Hierarchy.Scored>();
+        Level level = Level.of(graph, memory.budget());
+        boolean hasConverged = true;
         while (true) {
-            var memory = new Reservation(graph.memory.budget());
-            try {
-                var level = new EdgeList(count, graph.size, memory);
-                double[] degrees = level.doubles(count);
-                for (int edge = 0; edge < graph.size; edge++) {
-                    graph.step();
-                    int source = result[graph.sources[edge]];
-                    int target = result[graph.targets[edge]];
-                    degrees[source] += graph.weights[edge];
-                    degrees[target] += graph.weights[edge];
-                    if (source != target) {
-                        level.add(source, target, graph.weights[edge]);
-                    }
-                }
-                int[] communities = move(level, degrees, resolution);
-                count = level.renumber(communities);
-                if (count == level.nodes) {
-                    return result;
-                }
-                Arrays.setAll(result, node -> communities[result[node]]);
-            } finally {
-                memory.clear();
+            int[] communities = level.arrays.singletons();
+            hasConverged &= move(level, communities, settings);
+            int count = level.arrays.renumber(communities);
+            if (count == level.nodes() && !levels.isEmpty()) {
+                level.free();
+                return new Hierarchy(levels, hasConverged);
             }
+            Arrays.setAll(result, node -> communities[result[node]]);
+            level = level.contracted(communities, count);
+            levels.add(
+                    new Hierarchy.Scored(
+                            new Partition(result, memory),
+                            level.modularity(settings.resolution())));
         }
     }
 
-    private static int[] move(EdgeList level, double[] degrees, double resolution) {
-        var adjacent = new NeighbourGroups(level);
-        int[] communities = level.singletons();
-        double[] totals = level.doubles(level.nodes);
-        System.arraycopy(degrees, 0, totals, 0, level.nodes);
-        double sum = Arrays.stream(degrees).sum();
-        boolean moved = sum > 0;
-        for (int sweep = 0; moved && sweep < SWEEPS_MAX; sweep++) {
-            moved = false;
-            for (int node = 0; node < level.nodes; node++) {
+    /** Returns whether the sweeps were enough. */
+    private static boolean move(Level level, int[] communities, Settings settings) {
+        NeighbourGroups adjacent = level.adjacent;
+        double[] totals = level.totals(communities);
+        for (long sweep = 0; sweep < settings.sweeps() && level.total > 0; sweep++) {
+            double gained = 0;
+            for (int node = 0; node < level.nodes(); node++) {
                 int own = communities[node];
-                totals[own] -= degrees[node];
+                double degree = level.degrees[node];
+                totals[own] -= degree;
                 adjacent.collect(node, communities);
-                double share = resolution * degrees[node] / sum;
+                double share = settings.resolution() * degree / level.total;
                 IntToDoubleFunction gain =
                         community -> adjacent.weight(community) - share * totals[community];
                 int best = adjacent.best(gain, own);
-                if (gain.applyAsDouble(best) - gain.applyAsDouble(own) > GAIN_MIN * degrees[node]) {
+                double more = gain.applyAsDouble(best) - gain.applyAsDouble(own);
+                if (more > Level.GAIN_MIN * degree) {
                     communities[node] = best;
-                    moved = true;
+                    gained += 2 * more / level.total;
                 }
-                totals[communities[node]] += degrees[node];
+                totals[communities[node]] += degree;
+            }
+            if (gained <= settings.tolerance()) {
+                return true;
             }
         }
-        return communities;
+        return level.total == 0;
     }
 }

@@ -1,8 +1,7 @@
 /**
- * Graph algorithms. Those for whole graphs run on an {@link
- * dev.hedgerow.cypher.algorithm.EdgeList}, a copy of the chosen topology with dense node numbers.
- * All run on the thread of their query, reserve memory before they allocate, and count their steps
- * against its deadline.
+ * Graph algorithms. Those for whole graphs run on a {@link dev.hedgerow.cypher.algorithm.CsrGraph},
+ * a copy of the chosen topology with dense node numbers. All run on the thread of their query,
+ * reserve memory before they allocate, and count their steps against its deadline.
  */
 @NullMarked
 package dev.hedgerow.cypher.algorithm;

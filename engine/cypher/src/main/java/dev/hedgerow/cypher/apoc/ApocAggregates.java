@@ -5,6 +5,7 @@ import static dev.hedgerow.cypher.function.Arguments.list;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.function.Accumulator;
 import dev.hedgerow.cypher.function.Accumulators;
+import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.Signature;
 import dev.hedgerow.cypher.value.Reservation;
 import java.util.List;
@@ -29,13 +30,14 @@ public final class ApocAggregates {
     private ApocAggregates() {}
 
     /** See {@link Accumulators#create}. */
-    public static Accumulator create(String name, @Nullable Object parameter, Reservation memory) {
+    public static Accumulator create(
+            String name, @Nullable Object parameter, CallContext context, Reservation memory) {
         return switch (name) {
             case "apoc.agg.first" -> new End(false, memory);
             case "apoc.agg.last" -> new End(true, memory);
             case "apoc.agg.median" ->
                     new Percentiles(
-                            List.of(Accumulators.create("percentilecont", 0.5, memory)),
+                            List.of(Accumulators.create("percentilecont", 0.5, context, memory)),
                             values ->
                                     values.getFirst() instanceof Number number
                                             ? (Object) number.doubleValue()
@@ -45,7 +47,9 @@ public final class ApocAggregates {
                 memory.reserve(128L * fractions.size());
                 yield new Percentiles(
                         fractions.stream()
-                                .map(each -> Accumulators.create("percentiledisc", each, memory))
+                                .map(each ->
+                                        Accumulators.create(
+                                                "percentiledisc", each, context, memory))
                                 .toList(),
                         values -> values);
             }

@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.apoc.ApocAggregates;
 import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.cypher.gds.Gds;
 import dev.hedgerow.cypher.temporal.Durations;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.Container;
@@ -50,7 +51,8 @@ public final class Accumulators {
      *
      * @param parameter the second argument of a percentile, else null
      */
-    public static Accumulator create(String name, @Nullable Object parameter, Reservation memory) {
+    public static Accumulator create(
+            String name, @Nullable Object parameter, CallContext context, Reservation memory) {
         return switch (name) {
             case "count" -> new Count();
             case "sum" -> new Sum();
@@ -62,8 +64,16 @@ public final class Accumulators {
             case "stdevp" -> new Deviation(0);
             case "percentilecont" -> new Percentile(true, fraction(parameter), memory);
             case "percentiledisc" -> new Percentile(false, fraction(parameter), memory);
-            default -> ApocAggregates.create(name, parameter, memory);
+            default ->
+                    takesLists(name)
+                            ? Gds.accumulator(context, memory)
+                            : ApocAggregates.create(name, parameter, context, memory);
         };
+    }
+
+    /** Whether an aggregate gets all its arguments from each row, as one list. */
+    public static boolean takesLists(String name) {
+        return name.equals(Gds.PROJECT.name());
     }
 
     /** Whether parts of a group can be aggregated separately. The counts of parts are summed. */

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.function;
 
 import dev.hedgerow.cypher.apoc.ApocAggregates;
 import dev.hedgerow.cypher.apoc.ApocFunctions;
+import dev.hedgerow.cypher.gds.Gds;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.CypherType;
 import java.text.Normalizer;
@@ -80,6 +81,8 @@ public final class FunctionLibrary {
         ListFunctions.registerLenient(lenient);
         ApocFunctions.register(FunctionLibrary::registry);
         ApocAggregates.SIGNATURES.forEach(signature -> declare("APOC: aggregates", signature));
+        Gds.register(strict("Graph Data Science"));
+        declare("Graph Data Science", Gds.PROJECT);
         FunctionRegistry operators =
                 (text, description, body) -> {
                     var signature = new Signature(text, description);

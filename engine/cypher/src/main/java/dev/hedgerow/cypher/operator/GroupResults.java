@@ -128,7 +128,8 @@ final class GroupResults {
                         ? null
                         : call.parameter().evaluator().value(execution, batch, row);
         try {
-            Accumulator plain = Accumulators.create(call.name(), parameter, memory);
+            Accumulator plain =
+                    Accumulators.create(call.name(), parameter, execution.context(), memory);
             accumulators[group] = call.distinct() ? new Unique(plain, group) : plain;
         } catch (HedgerowException e) {
             throw CypherError.placed(e, call.position());
@@ -204,9 +205,15 @@ final class GroupResults {
             column[i] =
                     isCount
                             ? (Object) counts[first + i]
-                            : isPartial
-                                    ? accumulators[first + i].partial()
-                                    : accumulators[first + i].result();
+                            : result(accumulators[first + i], isPartial);
+        }
+    }
+
+    private @Nullable Object result(Accumulator accumulator, boolean isPartial) {
+        try {
+            return isPartial ? accumulator.partial() : accumulator.result();
+        } catch (HedgerowException e) {
+            throw CypherError.placed(e, call.position());
         }
     }
 }

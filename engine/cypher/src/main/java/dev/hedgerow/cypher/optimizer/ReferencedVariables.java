@@ -65,6 +65,7 @@ public final class ReferencedVariables {
                 || call.name().equals("randomuuid")
                 || call.name().startsWith("apoc.create.")
                 || call.name().startsWith("apoc.cypher.")
+                || call.name().equals("gds.graph.exists")
                 || call.name().endsWith(".realtime");
     }
 

@@ -12,6 +12,7 @@ import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.GroupTable;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.Step;
+import dev.hedgerow.cypher.function.Accumulators;
 import dev.hedgerow.cypher.operator.Aggregate;
 import dev.hedgerow.cypher.operator.EntityScan;
 import dev.hedgerow.cypher.operator.Expand;
@@ -214,6 +215,12 @@ final class AggregationPlanner {
                             VariableEvaluators.number(counted, name),
                             null,
                             call.position());
+        }
+        if (Accumulators.takesLists(call.name())) {
+            CompiledExpression row =
+                    expressions.compile(new Expression.ListLiteral(call.arguments()), scope);
+            return new Aggregate.Call(
+                    slot, call.name(), call.distinct(), row, null, call.position());
         }
         return new Aggregate.Call(
                 slot,

@@ -6,26 +6,30 @@ import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.algorithm.Components;
+import dev.hedgerow.cypher.algorithm.CountedArrays;
 import dev.hedgerow.cypher.algorithm.Dijkstra;
 import dev.hedgerow.cypher.algorithm.EdgeList;
+import dev.hedgerow.cypher.algorithm.Hierarchy;
 import dev.hedgerow.cypher.algorithm.LabelPropagation;
 import dev.hedgerow.cypher.algorithm.Leiden;
 import dev.hedgerow.cypher.algorithm.Louvain;
 import dev.hedgerow.cypher.algorithm.PageRank;
+import dev.hedgerow.cypher.algorithm.Partition;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.IntToLongFunction;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures {@code hedgerow.algo.*}. */
 final class AlgorithmProcedures {
+    private static final int LOUVAIN_SWEEPS = 20;
+
     private AlgorithmProcedures() {}
 
     static List<Procedure> all() {
@@ -40,7 +44,7 @@ final class AlgorithmProcedures {
                         AlgorithmProcedures::components),
                 Procedure.reading(
                         "hedgerow.algo.leiden(options?: MAP) YIELD node: NODE, community: INTEGER, levels: LIST",
-                        "Connected communities of high modularity. `levels` has the nested communities of a node, from the finest to `community`. Options: `labels`, `types`, `weight`, `resolution` (1), `iterations` (4), `seed` (0).",
+                        "Connected communities of high modularity. `levels` has the nested communities of a node, from the finest to `community`. Options: `labels`, `types`, `weight`, `resolution` (1), `iterations` (at most 4), `seed` (0).",
                         AlgorithmProcedures::leiden),
                 Procedure.reading(
                         "hedgerow.algo.louvain(options?: MAP) YIELD node: NODE, community: INTEGER",
@@ -72,31 +76,30 @@ final class AlgorithmProcedures {
                         "tolerance",
                         "direction",
                         "sources");
-        double damping = number(options, "damping", 0.85, 1);
-        double tolerance = number(options, "tolerance", 1e-9, 1);
-        long iterations = iterations(options, 200);
+        var settings =
+                new PageRank.Settings(
+                        number(options, "damping", 0.85, 1),
+                        iterations(options, 200),
+                        number(options, "tolerance", 1e-9, 1));
         var subgraph = new Subgraph(options);
-        long[] nodes = subgraph.nodes();
-        double[] ranks =
-                PageRank.of(
-                        subgraph.edges(nodes, direction(options)),
+        DenseNodes nodes = DenseNodes.scanned(call, subgraph.nodes());
+        double[] ranks = new CountedArrays(nodes.size(), call.memory()).doubles();
+        new PageRank(
+                        subgraph.directed(nodes, direction(options)),
                         sources(options, nodes),
-                        damping,
-                        iterations,
-                        tolerance);
-        call.stream(
-                IntStream.range(0, nodes.length)
-                        .mapToObj(i -> row(call, nodes[i], ranks[i]))
-                        .iterator());
+                        settings,
+                        call.memory())
+                .normalized(ranks);
+        stream(call, nodes, i -> ranks[i]);
     }
 
     /** The weights of the sources, by their indexes among the nodes. */
-    private static Map<Integer, Double> sources(Call.Options options, long[] nodes) {
+    private static Map<Integer, Double> sources(Call.Options options, DenseNodes nodes) {
         Call call = options.call();
         if (options.values().get("sources") == null) {
             return Map.of();
         }
-        var weights = new HashMap<Long, Double>();
+        var weights = new HashMap<Integer, Double>();
         for (Object each : options.get(List.class, "sources", List.of())) {
             List<?> pair = each instanceof List<?> list ? list : Arrays.asList(each, 1L);
             if (pair.size() != 2
@@ -104,29 +107,22 @@ final class AlgorithmProcedures {
                     || pair.getFirst() instanceof List
                     || !(pair.getLast() instanceof Number weight)
                     || !(weight.doubleValue() >= 0
-                            && weight.doubleValue() <= Subgraph.WEIGHT_MAX)) {
+                            && weight.doubleValue() <= EdgeList.WEIGHT_MAX)) {
                 throw call.failure(
                         "Each of 'sources' is a node, or a pair of a node and a weight from 0 to 1e100, not %s."
                                 .formatted(ValueFormat.described(each)));
             }
             call.reserve(2 * ValueSizes.ENTRY);
             weights.merge(
-                    call.nodes(pair.getFirst()).getFirst().number(),
+                    nodes.number(call.nodes(pair.getFirst()).getFirst().number()),
                     weight.doubleValue(),
                     Double::sum);
         }
-        var byIndex = new HashMap<Integer, Double>();
-        for (int index = 0; index < nodes.length; index++) {
-            Double weight = weights.remove(nodes[index]);
-            if (weight != null && weight > 0) {
-                byIndex.put(index, weight);
-            }
-        }
-        if (!weights.isEmpty() || byIndex.isEmpty()) {
+        if (weights.containsKey(-1) || weights.values().stream().allMatch(weight -> weight == 0)) {
             throw call.failure(
                     "'sources' needs a node with a weight above 0, and 'labels' must include each of its nodes.");
         }
-        return byIndex;
+        return weights;
     }
 
     private static void leiden(Call call) {
@@ -135,76 +131,60 @@ final class AlgorithmProcedures {
         var settings =
                 new Leiden.Settings(
                         number(options, "resolution", 1, 1_000_000),
-                        iterations(options, 4),
+                        Leiden.RANDOMNESS,
+                        iterations(options, Leiden.ITERATIONS),
+                        Leiden.TOLERANCE,
                         options.get(Long.class, "seed", 0L));
         var subgraph = new Subgraph(options);
-        long[] nodes = subgraph.sortedNodes();
-        long[] ids = ids(call, nodes);
-        List<IntToLongFunction> levels =
-                Leiden.of(subgraph.edges(nodes), ids, settings).stream()
-                        .map(level -> named(call, level, ids))
-                        .toList();
+        DenseNodes.Identified sorted = DenseNodes.byId(call, subgraph.nodes());
+        Hierarchy hierarchy =
+                Leiden.of(
+                        subgraph.undirected(sorted.nodes()), sorted.ids(), settings, call.memory());
         call.stream(
-                IntStream.range(0, nodes.length)
+                IntStream.range(0, sorted.ids().length)
                         .mapToObj(i -> {
                             List<Long> own =
-                                    levels.stream().map(level -> level.applyAsLong(i)).toList();
+                                    hierarchy.levels().stream()
+                                            .map(level ->
+                                                    sorted.ids()[
+                                                            level.partition().representative(i)])
+                                            .toList();
                             return Arrays.<@Nullable Object>asList(
-                                    new NodeValue(call.graph(), nodes[i]), own.getLast(), own);
+                                    sorted.nodes().node(i), own.getLast(), own);
                         })
                         .iterator());
     }
 
-    private static long[] ids(Call call, long[] nodes) {
-        call.reserve((long) Long.BYTES * nodes.length);
-        return Arrays.stream(nodes).map(call.graph()::numericNodeId).toArray();
-    }
-
-    /**
-     * Names each community by the {@code id()} of its first node. Dense numbers would shift when
-     * another community appears or ends.
-     */
-    private static IntToLongFunction named(Call call, int[] communities, long[] ids) {
-        call.reserve((long) Integer.BYTES * ids.length);
-        var first = new int[ids.length];
-        for (int node = ids.length - 1; node >= 0; node--) {
-            first[communities[node]] = node;
-        }
-        return node -> ids[first[communities[node]]];
-    }
-
     private static void components(Call call) {
-        partition(call.options(0, "labels", "types"), Components::of);
+        var subgraph = new Subgraph(call.options(0, "labels", "types"));
+        DenseNodes nodes = DenseNodes.byElementId(call, subgraph.nodes());
+        Partition components =
+                Components.of(subgraph.directed(nodes, Direction.OUTGOING), call.memory());
+        stream(call, nodes, i -> (long) components.group(i));
     }
 
     private static void louvain(Call call) {
         Call.Options options = call.options(0, "labels", "types", "weight", "resolution");
-        double resolution = number(options, "resolution", 1, 1_000_000);
+        var settings =
+                new Louvain.Settings(
+                        number(options, "resolution", 1, 1_000_000), LOUVAIN_SWEEPS, 0);
         var subgraph = new Subgraph(options);
-        long[] nodes = subgraph.sortedNodes();
-        IntToLongFunction community =
-                named(call, Louvain.of(subgraph.edges(nodes), resolution), ids(call, nodes));
-        call.stream(
-                IntStream.range(0, nodes.length)
-                        .mapToObj(i -> row(call, nodes[i], community.applyAsLong(i)))
-                        .iterator());
+        DenseNodes.Identified sorted = DenseNodes.byId(call, subgraph.nodes());
+        Partition communities =
+                Louvain.of(subgraph.undirected(sorted.nodes()), settings, call.memory())
+                        .coarsest()
+                        .partition();
+        stream(call, sorted.nodes(), i -> sorted.ids()[communities.representative(i)]);
     }
 
     private static void labelPropagation(Call call) {
         Call.Options options = call.options(0, "labels", "types", "weight", "iterations");
         long iterations = iterations(options, 10);
-        partition(options, edges -> LabelPropagation.of(edges, iterations));
-    }
-
-    private static void partition(Call.Options options, Function<EdgeList, int[]> algorithm) {
-        Call call = options.call();
         var subgraph = new Subgraph(options);
-        long[] nodes = subgraph.sortedNodes();
-        int[] groups = algorithm.apply(subgraph.edges(nodes));
-        call.stream(
-                IntStream.range(0, nodes.length)
-                        .mapToObj(i -> row(call, nodes[i], (long) groups[i]))
-                        .iterator());
+        DenseNodes nodes = DenseNodes.byElementId(call, subgraph.nodes());
+        Partition groups =
+                LabelPropagation.of(subgraph.undirected(nodes), iterations, call.memory());
+        stream(call, nodes, i -> (long) groups.group(i));
     }
 
     private static void shortestPath(Call call) {
@@ -251,8 +231,12 @@ final class AlgorithmProcedures {
         return new PathValue(nodes.reversed(), relationships.reversed());
     }
 
-    private static List<@Nullable Object> row(Call call, long node, Object value) {
-        return Arrays.<@Nullable Object>asList(new NodeValue(call.graph(), node), value);
+    private static void stream(Call call, DenseNodes nodes, IntFunction<Object> value) {
+        call.stream(
+                IntStream.range(0, nodes.size())
+                        .mapToObj(
+                                i -> Arrays.<@Nullable Object>asList(nodes.node(i), value.apply(i)))
+                        .iterator());
     }
 
     private static double number(Call.Options options, String name, double otherwise, int max) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -86,7 +87,7 @@ public final class Call {
         void close();
     }
 
-    Procedure procedure() {
+    public Procedure procedure() {
         return procedure;
     }
 
@@ -235,8 +236,19 @@ public final class Call {
 
     /** The node with an id or element id, or null. */
     public @Nullable NodeValue findNode(@Nullable Object id) {
-        long found = find(graph().nodes(_ -> true), id, graph()::nodeId, graph()::numericNodeId);
+        long found =
+                find(
+                        graph().nodes(_ -> true),
+                        id,
+                        graph()::nodeId,
+                        graph()::numericNodeId,
+                        budget());
         return found == GraphData.NONE ? null : new NodeValue(graph(), found);
+    }
+
+    /** The number of the node with an {@code id()} among some; else {@link GraphData#NONE}. */
+    public static long findNumbered(GraphData graph, EntitySet nodes, long id, Budget budget) {
+        return find(nodes, id, graph::nodeId, graph::numericNodeId, budget);
     }
 
     public @Nullable RelationshipValue findRelationship(@Nullable Object id) {
@@ -245,26 +257,44 @@ public final class Call {
                         graph().relationships(_ -> true),
                         id,
                         graph()::relationshipId,
-                        graph()::numericRelationshipId);
+                        graph()::numericRelationshipId,
+                        budget());
         return found == GraphData.NONE ? null : new RelationshipValue(graph(), found);
     }
 
-    private long find(
+    private static long find(
             EntitySet entities,
             @Nullable Object id,
             LongFunction<String> elementId,
-            LongUnaryOperator numericId) {
-        LongStream found =
-                switch (id) {
-                    case String text ->
-                            read(entities.identified(text))
-                                    .filter(each -> elementId.apply(each).equals(text));
-                    case Long number ->
-                            read(entities.numbered(number))
-                                    .filter(each -> numericId.applyAsLong(each) == number);
-                    case null, default -> LongStream.empty();
-                };
-        return found.findFirst().orElse(GraphData.NONE);
+            LongUnaryOperator numericId,
+            Budget budget) {
+        return switch (id) {
+            case String text ->
+                    first(
+                            entities.identified(text),
+                            each -> elementId.apply(each).equals(text),
+                            budget);
+            case Long number ->
+                    first(
+                            entities.numbered(number),
+                            each -> numericId.applyAsLong(each) == number,
+                            budget);
+            case null, default -> GraphData.NONE;
+        };
+    }
+
+    private static long first(EntitySet.Cursor candidates, LongPredicate isWanted, Budget budget) {
+        var page = new long[8];
+        budget.batch(1);
+        for (int count = candidates.next(page); count > 0; count = candidates.next(page)) {
+            budget.batch(count);
+            for (int i = 0; i < count; i++) {
+                if (isWanted.test(page[i])) {
+                    return page[i];
+                }
+            }
+        }
+        return GraphData.NONE;
     }
 
     /** The entities of a cursor, within the deadline. */

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.Embedder;
 import dev.hedgerow.cypher.apoc.Apoc;
+import dev.hedgerow.cypher.gds.Gds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ public interface Procedures {
                             VectorProcedures.all(),
                             VersionProcedures.all(),
                             List.of(EmbedProcedure.of(Embedder.NONE)),
-                            Apoc.procedures())
+                            Apoc.procedures(),
+                            Gds.procedures())
                     .flatMap(List::stream)
                     .sorted(Comparator.comparing(Procedure::name))
                     .toList();

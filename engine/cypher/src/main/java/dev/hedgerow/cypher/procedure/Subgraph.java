@@ -2,19 +2,16 @@ package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.algorithm.CsrGraph;
 import dev.hedgerow.cypher.algorithm.Dijkstra;
 import dev.hedgerow.cypher.algorithm.EdgeList;
-import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,17 +19,12 @@ import java.util.stream.Stream;
  * algorithm choose.
  */
 final class Subgraph {
-    private static final int NODE_BYTES = 3 * Long.BYTES + 4 * Integer.BYTES;
-    private static final int SORT_ENTRY_BYTES = 80;
-
-    /** Keeps every sum of weights finite. */
-    static final double WEIGHT_MAX = 1e100;
-
     private final Call call;
     private final GraphData graph;
     private final GraphData.NodeSet nodes;
     private final GraphData.RelationshipSet relationships;
     private final LongToDoubleFunction weight;
+    private final boolean isWeighted;
 
     Subgraph(Call.Options options) {
         call = options.call();
@@ -41,10 +33,8 @@ final class Subgraph {
         relationships =
                 graph.relationships(
                         anyOf(options, "types", graph.vocabulary().relationshipTypes()));
-        weight =
-                options.values().get("weight") == null
-                        ? _ -> 1
-                        : weights(options.get(String.class, "weight", ""));
+        isWeighted = options.values().get("weight") != null;
+        weight = isWeighted ? weights(options.get(String.class, "weight", "")) : _ -> 1;
     }
 
     private static Predicate<Set<String>> anyOf(
@@ -71,7 +61,7 @@ final class Subgraph {
             Object value = reader.get(relationship);
             if (value instanceof Number number
                     && number.doubleValue() >= 0
-                    && number.doubleValue() <= WEIGHT_MAX) {
+                    && number.doubleValue() <= EdgeList.WEIGHT_MAX) {
                 return number.doubleValue();
             }
             throw call.failure(
@@ -90,84 +80,44 @@ final class Subgraph {
                 : Stream.empty();
     }
 
-    long[] nodes() {
-        LongStream.Builder all = LongStream.builder();
-        call.read(nodes.scan())
-                .forEach(node -> {
-                    call.reserve(NODE_BYTES);
-                    all.add(node);
-                });
-        return all.build().toArray();
+    GraphData.NodeSet nodes() {
+        return nodes;
     }
 
-    /**
-     * Ordered by element id. The order of a scan depends on how the version was built, which must
-     * not decide ties.
-     */
-    long[] sortedNodes() {
-        record Named(String id, long node) {}
-        var memory = new Reservation(call.budget());
-        try {
-            var named = new ArrayList<Named>();
-            for (long node : nodes()) {
-                String id = graph.nodeId(node);
-                call.budget().step();
-                memory.reserve(SORT_ENTRY_BYTES + 2L * id.length());
-                named.add(new Named(id, node));
-            }
-            named.sort((one, other) -> {
-                call.budget().step();
-                return one.id().compareTo(other.id());
-            });
-            return named.stream().mapToLong(Named::node).toArray();
-        } finally {
-            memory.clear();
-        }
-    }
-
-    /** The relationships among the nodes, whose ends are indexes of the array. */
-    EdgeList edges(long[] chosen) {
-        return edges(chosen, Direction.OUTGOING);
-    }
-
-    /** The same as a walk in a direction follows them. */
-    EdgeList edges(long[] chosen, Direction direction) {
-        var table = new int[Integer.highestOneBit(chosen.length + 1) * 4];
-        Arrays.fill(table, -1);
-        for (int index = 0; index < chosen.length; index++) {
-            call.budget().step();
-            table[slot(table, chosen, chosen[index])] = index;
-        }
-        var edges =
-                new EdgeList(
-                        chosen.length,
-                        relationships.size(nodes, nodes) * (direction == Direction.BOTH ? 2 : 1),
-                        call.memory());
-        call.read(relationships.scan())
-                .forEach(each -> {
-                    int source = table[slot(table, chosen, graph.source(each))];
-                    int target = table[slot(table, chosen, graph.target(each))];
-                    if (source >= 0 && target >= 0) {
-                        double value = weight.applyAsDouble(each);
-                        if (direction != Direction.INCOMING) {
-                            edges.add(source, target, value);
-                        }
-                        if (direction == Direction.INCOMING
-                                || (direction == Direction.BOTH && source != target)) {
-                            edges.add(target, source, value);
-                        }
+    /** The relationships among the nodes, as a walk in a direction follows them: a loop once. */
+    CsrGraph directed(DenseNodes chosen, Direction direction) {
+        EdgeList edges = edgeList();
+        chosen.visit(
+                relationships,
+                (relationship, source, target) -> {
+                    if (direction == Direction.INCOMING) {
+                        edges.add(target, source, false);
+                    } else {
+                        edges.add(source, target, direction == Direction.BOTH && source != target);
                     }
+                    weigh(edges, relationship);
                 });
-        return edges;
+        return edges.finish(chosen.size(), call.memory());
     }
 
-    /** Fibonacci hashing with linear probing (Knuth, TAOCP 6.4). */
-    private static int slot(int[] table, long[] chosen, long node) {
-        int mask = table.length - 1;
-        int slot = (int) ((node * 0x9E3779B97F4A7C15L) >>> Long.numberOfLeadingZeros(mask));
-        while (table[slot] >= 0 && chosen[table[slot]] != node) {
-            slot = (slot + 1) & mask;
+    CsrGraph undirected(DenseNodes chosen) {
+        EdgeList edges = edgeList();
+        chosen.visit(
+                relationships,
+                (relationship, source, target) -> {
+                    edges.add(source, target, true);
+                    weigh(edges, relationship);
+                });
+        return edges.finish(chosen.size(), call.memory());
+    }
+
+    private EdgeList edgeList() {
+        return new EdgeList(relationships.size(nodes, nodes), isWeighted ? 1 : 0, call.budget());
+    }
+
+    private void weigh(EdgeList edges, long relationship) {
+        if (isWeighted) {
+            edges.set(0, weight.applyAsDouble(relationship));
         }
-        return slot;
     }
 }

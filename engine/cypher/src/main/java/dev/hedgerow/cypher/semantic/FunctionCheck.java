@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.ast.ExpressionTree;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.function.Signature;
+import dev.hedgerow.cypher.gds.Gds;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,10 +103,7 @@ final class FunctionCheck {
 
     private static RuntimeException unknown(FunctionCall call) {
         String lower = Keywords.lower(call.name());
-        String equivalent =
-                lower.startsWith("gds.")
-                        ? ProcedureCheck.insteadOfGds(lower)
-                        : EQUIVALENTS.get(lower);
+        String equivalent = Gds.insteadOf(lower).orElse(EQUIVALENTS.get(lower));
         var names = new ArrayList<>(FunctionLibrary.names());
         String fix =
                 equivalent != null

@@ -5,8 +5,8 @@ import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Variable;
-import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.gds.Gds;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedure.Field;
 import dev.hedgerow.cypher.procedure.Procedures;
@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** Checks calls of procedures. */
 final class ProcedureCheck {
-    private static final String ALGORITHMS = "hedgerow.algo.";
+
     private static final Set<String> NUMBERS = Set.of("INTEGER", "FLOAT", "NUMBER");
 
     private final GraphVocabulary vocabulary;
@@ -49,10 +49,9 @@ final class ProcedureCheck {
                                         "The procedure '%s' does not exist%s."
                                                 .formatted(
                                                         call.name(),
-                                                        call.name().startsWith("gds.")
-                                                                ? "; use "
-                                                                        + insteadOfGds(call.name())
-                                                                : "")));
+                                                        Gds.insteadOf(call.name())
+                                                                .map(other -> "; use " + other)
+                                                                .orElse(""))));
         if (procedure.mode() == Procedure.Mode.DBMS) {
             throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
                     position,
@@ -119,28 +118,6 @@ final class ProcedureCheck {
     boolean has(Procedure.Mode mode, Clause clause) {
         return clause instanceof Clause.CallProcedure call
                 && procedures.find(call.name()).filter(each -> each.mode() == mode).isPresent();
-    }
-
-    /** What replaces a name of Graph Data Science. */
-    static String insteadOfGds(String name) {
-        String word = Keywords.lower(name).replace("dijkstra", "shortestpath");
-
-        if (word.contains(".similarity.")) {
-            return "vector.similarity.cosine or vector.similarity.euclidean, because there is no Graph Data Science";
-        }
-        List<String> own =
-                Procedures.BUILT_IN.stream()
-                        .map(Procedure::name)
-                        .filter(each -> each.startsWith(ALGORITHMS))
-                        .toList();
-        List<String> same =
-                own.stream()
-                        .filter(each ->
-                                word.contains(
-                                        "." + Keywords.lower(each.substring(ALGORITHMS.length()))))
-                        .toList();
-        return String.join(" or ", same.isEmpty() ? own : same)
-                + " without a projection, because there is no Graph Data Science";
     }
 
     private void arguments(

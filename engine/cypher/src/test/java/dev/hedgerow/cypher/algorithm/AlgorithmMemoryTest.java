@@ -12,34 +12,42 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 /** The results are compared with NetworkX in the tests of the Python client. */
 final class AlgorithmMemoryTest {
-    private static EdgeList graph(int nodes) {
+    private static Object run(BiFunction<CsrGraph, Reservation, Object> algorithm, int nodes) {
         Clock clock = Environment.system().clock();
-        return new EdgeList(
-                nodes,
-                0,
-                new Reservation(new Budget(clock, clock.deadline(Duration.ofHours(1)), 1 << 20)));
+        var budget = new Budget(clock, clock.deadline(Duration.ofHours(1)), 1 << 20);
+        var memory = new Reservation(budget);
+        return algorithm.apply(new EdgeList(0, 0, budget).finish(nodes, memory), memory);
     }
 
     @Test
     void arraysCountAgainstTheMemoryOfTheQuery() {
-        List<Function<EdgeList, Object>> algorithms =
+        List<BiFunction<CsrGraph, Reservation, Object>> algorithms =
                 List.of(
                         Components::of,
-                        graph -> PageRank.of(graph, Map.of(), 0.85, 5, 0),
-                        graph ->
+                        (graph, memory) ->
+                                new PageRank(
+                                                graph,
+                                                Map.of(),
+                                                new PageRank.Settings(0.85, 5, 0),
+                                                memory)
+                                        .accumulated(new double[graph.nodes()]),
+                        (graph, memory) ->
                                 Leiden.of(
-                                        graph, new long[graph.nodes], new Leiden.Settings(1, 2, 0)),
-                        graph -> Louvain.of(graph, 1),
-                        graph -> LabelPropagation.of(graph, 5));
+                                        graph,
+                                        new long[graph.nodes()],
+                                        new Leiden.Settings(1, 0, 2, 0, 0),
+                                        memory),
+                        (graph, memory) -> Louvain.of(graph, new Louvain.Settings(1, 5, 0), memory),
+                        (graph, memory) -> LabelPropagation.of(graph, 5, memory));
         for (var algorithm : algorithms) {
-            assertThat(algorithm.apply(graph(0))).isNotNull();
-            assertThat(algorithm.apply(graph(1_000))).isNotNull();
-            assertThatThrownBy(() -> algorithm.apply(graph(200_000)))
+            assertThat(run(algorithm, 0)).isNotNull();
+            assertThat(run(algorithm, 1_000)).isNotNull();
+            assertThatThrownBy(() -> run(algorithm, 200_000))
                     .isInstanceOfSatisfying(
                             HedgerowException.class,
                             e -> assertThat(e.failure()).isEqualTo(Failure.LIMIT_EXCEEDED));

@@ -23,6 +23,11 @@ public interface Access {
     /** Whose share of memory and CPU the caller uses. */
     String account();
 
+    /** Whose projections the caller sees. The tokens of one user share an account, but not this. */
+    default String client() {
+        return account();
+    }
+
     /** The key with which a commit finds out an unknown outcome; empty if there can be none. */
     Optional<String> commitKey();
 

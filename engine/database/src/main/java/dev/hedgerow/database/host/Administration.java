@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.cypher.ProjectionCatalog;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
@@ -13,7 +14,11 @@ import java.util.function.Consumer;
  *
  * @param schema executes the commands of a procedure, in the caller's transaction
  */
-public record Administration(Engine engine, Commands.Call call, Consumer<List<Command>> schema)
+record Administration(
+        Engine engine,
+        Commands.Call call,
+        Consumer<List<Command>> schema,
+        Projections.View projections)
         implements Dbms {
     @Override
     public String user() {
@@ -28,10 +33,7 @@ public record Administration(Engine engine, Commands.Call call, Consumer<List<Co
     @Override
     public Identity current() {
         CatalogEntry graph = call.graph().entry();
-        return new Identity(
-                graph.id().value(),
-                call.at().equals(ViewAddress.MAIN) ? graph.name() : graph.name() + "@" + call.at(),
-                graph.created().instant());
+        return new Identity(graph.id().value(), projections.database(), graph.created().instant());
     }
 
     @Override
@@ -57,9 +59,28 @@ public record Administration(Engine engine, Commands.Call call, Consumer<List<Co
         return call.access().versionControl(call.graph()).reviews(before);
     }
 
-    /** The same without the commands, and with nothing outside of the graph. */
-    Dbms withinGraph() {
+    @Override
+    public Savepoint savepoint() {
+        return projections.savepoint();
+    }
+
+    /**
+     * The same without the commands, and with nothing outside of the graph.
+     *
+     * @param isStored whether the text is not the caller's own, so that it gets no projections
+     */
+    Dbms withinGraph(boolean isStored) {
         return new Dbms() {
+            @Override
+            public ProjectionCatalog projections() {
+                return isStored ? Dbms.super.projections() : projections;
+            }
+
+            @Override
+            public Savepoint savepoint() {
+                return projections.savepoint();
+            }
+
             @Override
             public String user() {
                 return Administration.this.user();

@@ -147,7 +147,12 @@ public final class CheckedTransaction implements AutoCloseable {
         this.graph = graph;
         this.at = at;
         this.settings = settings;
-        var dbms = new Administration(engine, call(), this::change);
+        var dbms =
+                new Administration(
+                        engine,
+                        call(),
+                        this::change,
+                        engine.projections().of(call(), dependencies));
         var kind =
                 settings.isAutoCommit()
                         ? GraphTransaction.Kind.AUTO_COMMIT
@@ -164,7 +169,9 @@ public final class CheckedTransaction implements AutoCloseable {
                                         settings.isSerializable(),
                                         access.account(),
                                         settings.cancellation(),
-                                        settings.allowsCommands() ? dbms : dbms.withinGraph(),
+                                        settings.allowsCommands()
+                                                ? dbms
+                                                : dbms.withinGraph(settings.isAutoCommit()),
                                         isRequest()
                                                 ? Behavior.OF_REQUEST
                                                 : settings.request().isPresent()

@@ -55,6 +55,7 @@ public final class Engine {
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
     private final Watchdog watchdog;
+    private final Projections projections;
     private volatile Optional<OperationsRunner> runner = Optional.empty();
 
     /**
@@ -88,6 +89,7 @@ public final class Engine {
                 new ApplySchema(graphs, new UnfinishedChange(operations), erase, Failpoints.none());
         changeRule = new ChangeRule(graphs, operations, applySchema);
         watchdog = new Watchdog(environment);
+        projections = new Projections(queries, environment);
     }
 
     /**
@@ -119,6 +121,7 @@ public final class Engine {
         runner.ifPresent(started -> started.stop(OPERATIONS_GRACE));
         runner = Optional.empty();
         queries.endCheckpoints();
+        projections.dropAll();
     }
 
     public Store store() {
@@ -168,6 +171,10 @@ public final class Engine {
 
     public ChangeRule changeRule() {
         return changeRule;
+    }
+
+    Projections projections() {
+        return projections;
     }
 
     Watchdog watchdog() {

@@ -59,7 +59,7 @@ final class MemoryPool {
     private static HedgerowException overloaded(String whose, long max) {
         return HedgerowException.of(
                 Failure.OVERLOADED,
-                "Other queries and imports hold the %,d MiB of working memory %s: try again when they have ended, or cancel them"
+                "Other queries, imports and projections hold the %,d MiB of working memory %s: try again when they have ended, or cancel them"
                         .formatted(max >> 20, whose),
                 Map.of("memoryMax", max));
     }

@@ -38,6 +38,10 @@ public final class WorkScheduler {
     private final LongAdder helpers = new LongAdder();
     private final QuerySlots slots;
     private final MemoryPool pool;
+
+    /** Bounds the part of the pool that is held while nothing runs. */
+    private final MemoryPool retained;
+
     private final SpillFiles spills;
 
     /**
@@ -50,6 +54,7 @@ public final class WorkScheduler {
         this.tracer = environment.tracer();
         this.slots = new QuerySlots(clock, slots);
         this.pool = new MemoryPool(bytes);
+        this.retained = new MemoryPool(bytes / 2);
     }
 
     /**
@@ -130,6 +135,27 @@ public final class WorkScheduler {
     /** Memory for an open transaction. It takes no slot. */
     public Lease lease(Job job) {
         return new Account(job, "", clock.deadline(Duration.ZERO));
+    }
+
+    /**
+     * Takes memory for data that outlasts all transactions. Such data gets at most half of the
+     * pool, and of each owner's half.
+     *
+     * @return gives the memory back
+     * @throws HedgerowException OVERLOADED
+     */
+    public Runnable retain(String owner, long bytes) {
+        retained.take(owner, bytes);
+        try {
+            pool.take(owner, bytes);
+        } catch (HedgerowException e) {
+            retained.give(owner, bytes);
+            throw e;
+        }
+        return () -> {
+            pool.give(owner, bytes);
+            retained.give(owner, bytes);
+        };
     }
 
     private static <T extends @Nullable Object> T run(

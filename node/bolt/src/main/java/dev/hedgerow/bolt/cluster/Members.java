@@ -13,12 +13,10 @@ import dev.hedgerow.kernel.InstanceId;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The members that serve Bolt now, as the leader hears them. Thread-safe. */
@@ -26,7 +24,6 @@ public final class Members {
     private static final String SERVICE = "bolt-address";
     private static final Duration VALID = Duration.ofSeconds(1);
     private static final Duration REQUEST_MAX = Duration.ofSeconds(1);
-    private static final long SILENCE_MAX_MILLIS = 2_000;
 
     private final Cluster cluster;
     private final InetSocketAddress own;
@@ -87,7 +84,7 @@ public final class Members {
     public Table table(GraphId graph) {
         Map<String, String> addresses = addresses();
         String writer =
-                writer(addresses, graph)
+                ClusterMember.responsible(addresses.keySet(), graph.value())
                         .map(addresses::get)
                         .orElseThrow(() ->
                                 HedgerowException.of(
@@ -98,7 +95,7 @@ public final class Members {
 
     /** A tunnel to the writer of a graph. Empty if that is this member, or does not answer. */
     public Optional<Tunnel> toWriter(GraphId graph, Login login) {
-        return writer(addresses(), graph)
+        return ClusterMember.responsible(addresses().keySet(), graph.value())
                 .map(InstanceId::new)
                 .filter(writer -> !writer.equals(cluster.self()))
                 .flatMap(writer -> open(writer, login));
@@ -116,19 +113,6 @@ public final class Members {
         } catch (HedgerowException _) {
             return Optional.empty();
         }
-    }
-
-    /**
-     * Rendezvous hashing (Thaler and Ravishankar, ToN 1998): a member that comes or goes moves only
-     * its own graphs.
-     */
-    private static Optional<String> writer(Map<String, String> addresses, GraphId graph) {
-        return addresses.keySet().stream()
-                .max(
-                        Comparator.comparing(member ->
-                                UUID.nameUUIDFromBytes(
-                                        (member + graph.value())
-                                                .getBytes(StandardCharsets.UTF_8))));
     }
 
     /** One caller asks again, and the others go on with the last answer if there is one. */
@@ -153,7 +137,7 @@ public final class Members {
         var addresses = new TreeMap<String, String>();
         try {
             for (ClusterMember member : cluster.members()) {
-                if (member.silentMillis().orElse(0L) <= SILENCE_MAX_MILLIS) {
+                if (member.answers()) {
                     String host = member.address().substring(0, member.address().lastIndexOf(':'));
                     announcement(new InstanceId(member.node()))
                             .ifPresent(text ->

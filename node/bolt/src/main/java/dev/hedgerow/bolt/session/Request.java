@@ -67,6 +67,13 @@ record Request(Kind kind, List<@Nullable Object> fields, byte[] encoded, long by
                 : Optional.empty();
     }
 
+    /** Whether it is a {@code RUN} that needs the member with the graph's projections. */
+    boolean mayUseProjections() {
+        return kind == Kind.RUN
+                && fields.getFirst() instanceof String text
+                && Cypher.mayUseProjections(text);
+    }
+
     /** This {@code BEGIN} for another database. */
     Request on(String database) {
         var changed = new HashMap<>(options().entries());

@@ -304,7 +304,7 @@ public final class Session implements Runnable {
 
     private void whenReady(Request request, Login user) {
         switch (request.kind()) {
-            case BEGIN, RUN -> begin(request, user);
+            case BEGIN, RUN -> begin(request, user, needsWriter(request));
             case ROUTE -> wire.success(Map.of("rt", route(request, user)));
             case TELEMETRY -> wire.success(Map.of());
             case LOGOFF -> {
@@ -358,12 +358,17 @@ public final class Session implements Runnable {
                         Map.of("role", "ROUTE", "addresses", table.all())));
     }
 
+    /** Projections are in the memory of the graph's writer, so a reader goes there too. */
+    private boolean needsWriter(Request request) {
+        return context.members().isPresent() && request.mayUseProjections();
+    }
+
     /** Drivers do not repeat an auto-commit query, so it waits here for a graph that moves. */
-    private void begin(Request request, Login user) {
+    private void begin(Request request, Login user, boolean needsWriter) {
         Clock clock = context.environment().clock();
         for (Deadline deadline = clock.deadline(MOVE_MAX); ; clock.sleep(MOVE_PAUSE)) {
             try {
-                open(request, user);
+                open(request, user, needsWriter);
                 return;
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.MOVED
@@ -376,7 +381,7 @@ public final class Session implements Runnable {
         }
     }
 
-    private void open(Request request, Login user) {
+    private void open(Request request, Login user, boolean needsWriter) {
         Options options = request.options();
         span =
                 context.environment()
@@ -387,7 +392,8 @@ public final class Session implements Runnable {
         isAutoCommit = request.kind() == Request.Kind.RUN;
         OpenTransaction opened =
                 switch (locate(principal, user, request)) {
-                    case Database database -> inCell(principal, user, options, database);
+                    case Database database ->
+                            inCell(principal, user, options, database, needsWriter);
                     case Databases.Elsewhere other ->
                             through(
                                     CellTunnels.open(
@@ -420,7 +426,11 @@ public final class Session implements Runnable {
     }
 
     private OpenTransaction inCell(
-            Principal principal, Login user, Options options, Database database) {
+            Principal principal,
+            Login user,
+            Options options,
+            Database database,
+            boolean needsWriter) {
         CheckedTransaction.Settings settings =
                 LocalTransaction.settings(options, database, isAutoCommit, inbox.cancellation());
         Optional<Duration> timeout =
@@ -435,27 +445,37 @@ public final class Session implements Runnable {
                 mayWrite(principal, options) && database.at() instanceof ViewAddress.Head;
         boolean isAtWriter = client instanceof Client.Member member && !member.isOfOtherCell();
         return context.members()
-                .filter(_ -> mayWrite && !isAtWriter)
+                .filter(_ -> (mayWrite || needsWriter) && !isAtWriter)
                 .flatMap(members -> members.toWriter(database.graph().id(), user))
-                .map(tunnel -> through(tunnel, true))
+                .map(tunnel -> through(tunnel, mayWrite))
                 .orElseGet(
                         () -> new LocalTransaction(context, wire, account, user, database, start));
     }
 
-    /** Takes a transaction to the database that its first statement names with {@code USE}. */
+    /**
+     * Takes a transaction to where its first statement belongs: the database of its {@code USE}, or
+     * the member with its projections.
+     */
     private void follow(Request request, Login user) {
         Request first = opening;
         opening = null;
-        Optional<String> used = first == null ? Optional.empty() : request.used();
-        if (first != null && used.isPresent() && !used.equals(first.options().string("db"))) {
+        if (first == null) {
+            return;
+        }
+        Optional<String> used =
+                request.used()
+                        .filter(name -> !first.options().string("db").equals(Optional.of(name)));
+        boolean needsWriter = needsWriter(request);
+        if (used.isPresent() || (needsWriter && transaction instanceof LocalTransaction)) {
             endTransaction();
-            wire.silently(() -> begin(first.on(used.get()), user));
+            wire.silently(() -> begin(used.map(first::on).orElse(first), user, needsWriter));
+            opening = null;
             if (transaction == null) {
                 hasFailed = false;
                 throw HedgerowException.of(
                         Failure.UNAVAILABLE,
                         "The member of '%.100s' did not begin the transaction. Try again."
-                                .formatted(used.get()));
+                                .formatted(used.orElse("the graph")));
             }
         }
     }

@@ -1,19 +1,27 @@
 package dev.hedgerow.server.cell;
 
 import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.TransactionHandle;
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.http.Handler;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.server.rest.RestContext;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,11 +89,10 @@ public final class Gateway {
     }
 
     private Reply handle(Endpoint<?, ?> endpoint, HttpCall call) {
-        Handler here = received -> context.serve(endpoint, received);
         Handler local =
-                Visit.OF_TRANSACTION.contains(endpoint)
-                        ? received -> atHolder(endpoint, here, received)
-                        : here;
+                received ->
+                        context.serve(
+                                endpoint, received, caller -> atHolder(endpoint, received, caller));
         if (endpoint.site() == Endpoint.Site.NODE) {
             return local.handle(call);
         }
@@ -120,22 +127,56 @@ public final class Gateway {
                                 hops));
     }
 
-    /** A load balancer or another cell sends the requests of one transaction to any member. */
-    private Reply atHolder(Endpoint<?, ?> endpoint, Handler here, HttpCall call) {
-        String holder =
-                context.core()
-                        .cluster()
-                        .flatMap(cluster ->
-                                TransactionHandle.member(call.parameter("transaction"))
-                                        .filter(member -> !member.equals(cluster.self().value())))
-                        .orElse("");
-        // Only a member sends a ticket without a graph, and what it has sent is not sent on.
-        if (holder.isEmpty()
-                || (call.header(CellClient.TICKET).isPresent()
-                        && call.header(Forwarder.GRAPH).isEmpty())) {
-            return here.handle(call);
+    /**
+     * A load balancer or another cell sends the requests of one transaction or projection to any
+     * member.
+     */
+    private Optional<Reply> atHolder(Endpoint<?, ?> endpoint, HttpCall call, Principal caller) {
+        return context.core()
+                .cluster()
+                // Only a member sends a ticket without a graph, and what it has sent is not sent
+                // on.
+                .filter(_ ->
+                        call.header(CellClient.TICKET).isEmpty()
+                                || call.header(Forwarder.GRAPH).isPresent())
+                .flatMap(cluster ->
+                        holder(cluster, endpoint, call, caller)
+                                .filter(member -> !member.equals(cluster.self().value())))
+                .flatMap(member ->
+                        Objects.requireNonNull(forwarder)
+                                .toMember(
+                                        new Visit(
+                                                endpoint,
+                                                received -> context.serve(endpoint, received),
+                                                call,
+                                                caller,
+                                                context.secret(call),
+                                                0),
+                                        member));
+    }
+
+    /** Projections are on the member that Bolt chooses as the graph's writer. */
+    private Optional<String> holder(
+            Cluster cluster, Endpoint<?, ?> endpoint, HttpCall call, Principal caller) {
+        if (Visit.OF_TRANSACTION.contains(endpoint)) {
+            return TransactionHandle.member(call.parameter("transaction"));
         }
-        var visit = new Visit(endpoint, here, call, context.caller(call), context.secret(call), 0);
-        return Objects.requireNonNull(forwarder).toMember(visit, holder).orElseGet(visit::here);
+        if (!endpoint.equals(QueryEndpoints.QUERY)
+                || !call.hasBody()
+                || !Cypher.mayUseProjections(
+                        new String(call.bytes(), StandardCharsets.ISO_8859_1))) {
+            return Optional.empty();
+        }
+        GraphId graph =
+                context.core()
+                        .authorizer()
+                        .entry(caller, Privilege.READ, "query", call.parameter("graph"))
+                        .id();
+        return ClusterMember.responsible(
+                cluster.members().stream()
+                        .filter(ClusterMember::answers)
+                        .map(ClusterMember::node)
+                        .toList(),
+                graph.value());
     }
 }

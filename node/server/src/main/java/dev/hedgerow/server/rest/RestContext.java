@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Authenticates requests, binds their records and passes them to the routes. The server listens
@@ -128,6 +129,18 @@ public final class RestContext {
 
     /** Answers a call of one of the {@link #endpoints} on this node. */
     public Reply serve(Endpoint<?, ?> endpoint, HttpCall call) {
+        return serve(endpoint, call, _ -> Optional.empty());
+    }
+
+    /**
+     * The same, unless another member answers.
+     *
+     * @param elsewhere gets the admitted caller, and can return the answer of that member
+     */
+    public Reply serve(
+            Endpoint<?, ?> endpoint,
+            HttpCall call,
+            Function<Principal, Optional<Reply>> elsewhere) {
         BoundRoute bound = Objects.requireNonNull(started().routes().get(endpoint));
         Route route = bound.route();
         bound.checkNames(call);
@@ -141,6 +154,10 @@ public final class RestContext {
                 core().authorizer().check(caller, right.level(), right.action());
             }
             principal = Optional.of(caller);
+        }
+        Optional<Reply> forwarded = principal.flatMap(elsewhere);
+        if (forwarded.isPresent()) {
+            return forwarded.get();
         }
         var routed = new RouteCall(call, principal);
         Object request = bound.request(call);
