@@ -148,18 +148,20 @@ def test_components(graph: hedgerow.Graph) -> None:
 
 @pytest.fixture(scope="module")
 def scratch(db: hedgerow.Client) -> hedgerow.Graph:
-    schema = "node N { position: String @key  k: I64 }  edge E: N -> N @multi { w: F64 }"
+    schema = "node N { position: I64 @key  k: I64 }  edge E: N -> N @multi { w: F64 }"
     return db.create_graph("algo-ordered", schema)
 
 
 def louvain_in_order(
     scratch: hedgerow.Graph, order: list[int], resolution: int
 ) -> set[frozenset[int]]:
-    """The communities of the model, when its element ids sort as given."""
+    """The communities of the model, when its ids sort as given."""
     scratch.query("MATCH (n) DETACH DELETE n")
+    scratch.query("UNWIND range(1, $n) AS i CREATE (:N {position: i, k: 0})", {"n": len(order)})
     scratch.query(
-        "UNWIND $nodes AS n CREATE (:N {position: n[0], k: n[1]})",
-        {"nodes": [[f"{position:03}", k] for position, k in enumerate(order)]},
+        "MATCH (n) WITH n ORDER BY id(n) WITH collect(n) AS nodes"
+        " UNWIND range(0, size(nodes) - 1) AS i WITH nodes[i] AS n, i SET n.k = $order[i]",
+        {"order": order},
     )
     create_edges(scratch)
     rows = scratch.query(
@@ -187,11 +189,11 @@ def test_louvain_reaches_the_modularity_of_networkx(
 
 
 @pytest.mark.parametrize("resolution", [1, 3])
-def test_louvain_depends_only_on_the_order_of_element_ids(
+def test_louvain_depends_only_on_the_order_of_ids(
     graph: hedgerow.Graph, scratch: hedgerow.Graph, resolution: int
 ) -> None:
     """Each open graph has other ids. The weights are quarters, so their sums are exact."""
-    rows = graph.query("MATCH (n:N) RETURN n.k ORDER BY elementId(n)", at="v1")
+    rows = graph.query("MATCH (n:N) RETURN n.k ORDER BY id(n)", at="v1")
     order = [row[0] for row in rows]
     found = groups(call(graph, "louvain", "community", weight="w", resolution=resolution))
     assert found == louvain_in_order(scratch, order, resolution), order

@@ -160,6 +160,16 @@ final class PageExamplesTest {
         assertThat(PageExamples.run(node, files, examples)).isEmpty();
     }
 
+    @Test
+    @LongTier
+    void pageAboutGraphDataScienceWorksAsWritten() throws IOException {
+        var examples = new ArrayList<>(examples("docs/how-to/data/gds.md"));
+        examples.add(new Example(0, "hedgerow graph delete air --yes", ""));
+
+        assertThat(examples).hasSizeGreaterThan(5);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
     /** The pages use the schema of the first one, and the files of the second one. */
     @Test
     @LongTier

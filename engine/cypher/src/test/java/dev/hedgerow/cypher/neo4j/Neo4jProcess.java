@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import java.util.Objects;
 /**
  * Neo4j Community in a JVM of its own. Maven resolves it; {@code -Dmvn=PATH} names another Maven.
  */
-final class Neo4jProcess implements Database, AutoCloseable {
+public final class Neo4jProcess implements Database, AutoCloseable {
     private static final String SETTINGS =
             """
             db.query.default_language=CYPHER_25
@@ -31,10 +32,33 @@ final class Neo4jProcess implements Database, AutoCloseable {
     private String problem = "";
 
     Neo4jProcess(Path folder) throws IOException, InterruptedException {
-        for (String name : List.of("oracle-pom.xml", "Oracle.java")) {
+        this(folder, "oracle-pom.xml", "");
+    }
+
+    /** With OpenGDS, and with Bolt at a local port. It returns once that is open. */
+    public static Neo4jProcess withOpenGds(Path folder, int port)
+            throws IOException, InterruptedException {
+        var process =
+                new Neo4jProcess(
+                        folder,
+                        "opengds-pom.xml",
+                        """
+                        dbms.security.procedures.unrestricted=gds.*
+                        dbms.security.auth_enabled=false
+                        server.bolt.enabled=true
+                        server.bolt.listen_address=127.0.0.1:\
+                        """
+                                + port);
+        assertThat(process.run("RETURN gds.version()")).as(process::problem).isNotEmpty();
+        return process;
+    }
+
+    private Neo4jProcess(Path folder, String pom, String settings)
+            throws IOException, InterruptedException {
+        for (String name : List.of(pom, "Oracle.java")) {
             Files.writeString(folder.resolve(name), RecordedAnswers.text(name));
         }
-        Files.writeString(folder.resolve("neo4j.conf"), SETTINGS);
+        Files.writeString(folder.resolve("neo4j.conf"), SETTINGS + settings);
         Path log = folder.resolve("log");
         Process maven =
                 new ProcessBuilder(
@@ -42,7 +66,7 @@ final class Neo4jProcess implements Database, AutoCloseable {
                                 "-B",
                                 "-q",
                                 "-f",
-                                "oracle-pom.xml",
+                                pom,
                                 "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
                                 "-Dmdep.outputFile=classpath")
                         .directory(folder.toFile())
@@ -50,6 +74,13 @@ final class Neo4jProcess implements Database, AutoCloseable {
                         .redirectOutput(log.toFile())
                         .start();
         assertThat(maven.waitFor()).as(Files.readString(log)).isZero();
+        String classPath = Files.readString(folder.resolve("classpath")).strip();
+        Path plugins = Files.createDirectories(folder.resolve("plugins"));
+        for (String jar : classPath.split(File.pathSeparator, -1)) {
+            if (jar.matches(".*gds.*(proc-|extension|cypher-aggregation).*")) {
+                Files.createSymbolicLink(plugins.resolve(Path.of(jar).getFileName()), Path.of(jar));
+            }
+        }
         process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -57,7 +88,7 @@ final class Neo4jProcess implements Database, AutoCloseable {
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
-                                Files.readString(folder.resolve("classpath")).strip(),
+                                classPath,
                                 "Oracle.java",
                                 folder.toString())
                         .directory(folder.toFile())

@@ -24,9 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.neo4j.driver.AccessMode;
 import org.neo4j.driver.Config;
 import org.neo4j.driver.Driver;
 import org.neo4j.driver.Session;
+import org.neo4j.driver.SessionConfig;
 import org.neo4j.driver.Transaction;
 import org.neo4j.driver.net.ServerAddress;
 
@@ -76,7 +78,29 @@ final class BoltClusterTest {
         everyMemberListsAndTerminatesTheTransactionsOfAll();
         anyMemberTakesTheRequestsOfATransactionOverHttp();
         everyMemberBranchesAndMerges();
+        everyMemberReachesTheProjectionsOfAGraph();
         oneMemberHasTheLocksOfAGraphAndAnotherTakesOver();
+    }
+
+    private void everyMemberReachesTheProjectionsOfAGraph() {
+        String token = members.getFirst().token();
+        String count = "CALL gds.graph.list() YIELD graphName RETURN count(*)";
+        var reading =
+                SessionConfig.builder()
+                        .withDatabase("balanced")
+                        .withDefaultAccessMode(AccessMode.READ)
+                        .build();
+        for (int i = 0; i < members.size(); i++) {
+            try (Session session = driver("bolt", i).session(reading)) {
+                rows(session, "CALL gds.graph.project('g%d', '*', '*')".formatted(i));
+                assertThat(session.<String>executeRead(tx -> rows(tx, count)))
+                        .isEqualTo("[[%d]]", i + 1);
+            }
+        }
+        for (LiveServer member : members) {
+            LiveServer.Answer answer = member.cypher(token, "balanced", "main", count);
+            assertThat(answer.json().at("/rows/0/0").asInt(0)).as(answer.body()).isEqualTo(3);
+        }
     }
 
     private void anyMemberTakesTheRequestsOfATransactionOverHttp() {

@@ -173,6 +173,11 @@ final class Neo4jToolsTest {
                 rows(tx, use + "CREATE (:A)");
             });
             try (Transaction tx = session.beginTransaction()) {
+                rows(tx, use + "CREATE (:Lost)");
+                assertThatThrownBy(() -> rows(tx, "USE `%s` RETURN 1".formatted(graph)))
+                        .hasMessageContaining("a transaction has one database");
+            }
+            try (Transaction tx = session.beginTransaction()) {
                 rows(tx, "RETURN 1");
                 assertThatThrownBy(() -> rows(tx, use + "CREATE (:A)"))
                         .hasMessageContaining("a transaction has one database");
@@ -376,8 +381,8 @@ final class Neo4jToolsTest {
                         "Caused by: java.lang.RuntimeException: no 1",
                         "RETURN someName()",
                         "'someName'",
-                        "CALL gds.pageRank.stream('g')",
-                        "use hedgerow.algo.pageRank")
+                        "CALL gds.shortestPath.dijkstra.stream('g')",
+                        "use hedgerow.algo.shortestPath")
                 .forEach((cypher, words) ->
                         assertThatThrownBy(() -> rows(admin, cypher)).hasMessageContaining(words));
         assertThat(code(() -> rows(admin, "CREATE OR REPLACE ROLE a")))

@@ -136,6 +136,7 @@ final class FeatureModelTest {
                                     this::erase,
                                     this::searchByMeaning,
                                     this::remember,
+                                    this::project,
                                     this::hibernate,
                                     this::restoreBackup,
                                     this::move));
@@ -648,6 +649,33 @@ final class FeatureModelTest {
         assertThat(recalled.get("facts").findValuesAsString("text"))
                 .containsExactlyInAnyOrderElementsOf(facts);
         assertThat(recalled.get("notices").findValuesAsString("reason")).containsExactly("untrue");
+    }
+
+    /**
+     * A projection stays that of its commit, unless an erasure or a move ends it. Each person knows
+     * only itself.
+     */
+    private void project() {
+        String at = "b" + serial++;
+        ok(post("/branches", Map.of("name", at)));
+        run(at, "CALL gds.graph.project('g', '*', '*') YIELD graphName RETURN 1");
+        int nodes = run(at, "MATCH (n) RETURN count(n)").at("/rows/0/0").asInt();
+        run(
+                at,
+                "CALL gds.graph.project('people', 'P', 'Knows') YIELD graphName CALL gds.wcc.write('people', {writeProperty: 'v'}) YIELD componentCount RETURN 1");
+        assertThat(run(at, "MATCH (p:P) WHERE p.v = id(p) RETURN count(*)").at("/rows/0/0").asInt())
+                .isEqualTo(main.size());
+        run(at, "MATCH (p:P) DETACH DELETE p");
+        int choice = random.nextInt(3);
+        List.<Runnable>of(() -> done(server, post("/compact", Map.of())), this::erase, this::move)
+                .get(choice)
+                .run();
+        assertThat(
+                        run(at, "CALL gds.graph.list('g') YIELD nodeCount RETURN sum(nodeCount)")
+                                .at("/rows/0/0")
+                                .asInt())
+                .isEqualTo(choice == 0 ? nodes : 0);
+        ok(server.delete(SHOP + "/branches/" + at));
     }
 
     /** Vectors that are computed meanwhile keep a graph awake. */
