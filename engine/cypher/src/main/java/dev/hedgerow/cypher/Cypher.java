@@ -217,7 +217,7 @@ public final class Cypher {
                 graph.vocabulary(),
                 deadline,
                 account,
-                (statement, mode, databases, budget) ->
+                (statement, mode, source, budget) ->
                         statement instanceof Definition definition
                                 ? new PreparedQuery(
                                         Planned.NOTHING,
@@ -225,11 +225,11 @@ public final class Cypher {
                                         null,
                                         UsedNames.NONE,
                                         mode,
-                                        origin(databases, Set.of()))
+                                        origin(source, Set.of()))
                                 : prepare(
                                         statement,
                                         mode,
-                                        databases,
+                                        source,
                                         graph,
                                         new Statistics(graph, blanks, budget),
                                         budget));
@@ -264,11 +264,17 @@ public final class Cypher {
     }
 
     private interface Phase<T> {
-        T apply(Statement statement, QueryMode mode, List<String> databases, Budget budget);
+        T apply(Statement statement, QueryMode mode, Source source, Budget budget);
     }
 
-    private PreparedQuery.Origin origin(List<String> databases, Set<Procedure.Mode> calls) {
-        return new PreparedQuery.Origin(environment, procedures, databases, calls);
+    /**
+     * @param databases the names after {@code USE}
+     */
+    private record Source(String text, List<String> databases) {}
+
+    private PreparedQuery.Origin origin(Source source, Set<Procedure.Mode> calls) {
+        return new PreparedQuery.Origin(
+                environment, procedures, source.text(), source.databases(), calls);
     }
 
     private <T> T parsed(
@@ -288,7 +294,7 @@ public final class Cypher {
                 return next.apply(
                         GqFile.translate(text, vocabulary, budget),
                         QueryMode.RUN,
-                        List.of(),
+                        new Source(text, List.of()),
                         budget);
             }
             QueryMode.Text parts = QueryMode.of(text);
@@ -296,7 +302,7 @@ public final class Cypher {
             return next.apply(
                     CommandCalls.recognized(parsed.statement(), procedures),
                     parts.mode(),
-                    parsed.databases(),
+                    new Source(text, parsed.databases()),
                     budget);
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
@@ -310,7 +316,7 @@ public final class Cypher {
     private PreparedQuery prepare(
             Statement statement,
             QueryMode mode,
-            List<String> databases,
+            Source source,
             GraphData graph,
             Statistics statistics,
             Budget budget) {
@@ -341,7 +347,9 @@ public final class Cypher {
                                             null,
                                             UsedNames.NONE,
                                             QueryMode.RUN,
-                                            origin(List.of(), Set.of())));
+                                            origin(
+                                                    new Source(source.text(), List.of()),
+                                                    Set.of())));
         }
         return new PreparedQuery(
                 QueryPlanner.plan(query, statistics, procedures, budget),
@@ -351,6 +359,6 @@ public final class Cypher {
                         ? analysis.names().withHint(hinted.firstHint())
                         : analysis.names(),
                 mode,
-                origin(databases, analysis.calls()));
+                origin(source, analysis.calls()));
     }
 }

@@ -95,6 +95,7 @@ public final class PreparedQuery {
     record Origin(
             Environment environment,
             Procedures procedures,
+            String text,
             List<String> databases,
             Set<Procedure.Mode> calls) {}
 
@@ -289,7 +290,11 @@ public final class PreparedQuery {
                         environment.clock(),
                         environment.random(),
                         new StatementContext(
-                                dbms, history, new NestedQueries(origin.procedures()), budget));
+                                origin.text(),
+                                dbms,
+                                history,
+                                new NestedQueries(origin.procedures()),
+                                budget));
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         graph.writer()
                 .filter(_ -> !planned.plan().assigns())

@@ -197,6 +197,12 @@ final class GraphDataScienceTest {
         assertThat(
                         rows(
                                 session,
+                                "MATCH (p:P) UNWIND range(0, size(p.c) - 1) AS i RETURN count(DISTINCT p.c[i]) = count(DISTINCT [i, p.c[i]])"))
+                .as("no id is on two levels")
+                .isEqualTo("[[true]]");
+        assertThat(
+                        rows(
+                                session,
                                 "CALL hedgerow.algo.leiden({weight: 'w'}) YIELD node, levels WHERE node.c = levels RETURN count(*)"))
                 .isEqualTo("[[500]]");
         assertThat(
@@ -275,7 +281,7 @@ final class GraphDataScienceTest {
                         "CALL gds.wcc.write('other', {writeProperty: 'n'})",
                         "Create it with gds.graph.project",
                         "CALL gds.wcc.write('g', {writeProperty: 'n'})",
-                        "is not in the graph any more",
+                        "has no such node now",
                         "CALL gds.wcc.write('g')",
                         "Name the property",
                         "CALL gds.leiden.write('directed', {writeProperty: 'n'})",
@@ -357,6 +363,19 @@ final class GraphDataScienceTest {
                 () ->
                         session.run(
                                 "UNWIND range(1, 3000000) AS i RETURN gds.graph.project('g', 1, 2)"));
+    }
+
+    @Test
+    void callsForManyRowsDoNotAddUpTheirMemory() {
+        var _ = small(true);
+        Session session = reopened(DatabaseOptions.DEFAULT.withWorkingBytes(16 << 20));
+        session.run("UNWIND range(1, 20000) AS i RETURN gds.graph.project('g', i)");
+
+        assertThat(
+                        rows(
+                                session,
+                                "UNWIND range(1, 50) AS i CALL gds.pageRank.stats('g', {sourceNodes: i}) YIELD didConverge RETURN count(*)"))
+                .isEqualTo("[[50]]");
     }
 
     @Test

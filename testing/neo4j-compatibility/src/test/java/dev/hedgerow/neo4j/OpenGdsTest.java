@@ -42,6 +42,8 @@ final class OpenGdsTest {
                     "CALL gds.graph.project('g', ['A', 'B'], {R: {orientation: 'UNDIRECTED', properties: ['w']}, X: {type: 'S', properties: {w: {property: 'v'}}}})",
                     "CALL gds.graph.project('g', {All: {label: '*'}}, {All: {type: '*', orientation: 'UNDIRECTED', properties: {w: {property: '*', aggregation: 'COUNT'}}}})",
                     "CALL gds.graph.project('g', '*', {R: {aggregation: 'SUM', properties: 'w'}, S: {orientation: 'UNDIRECTED', properties: {w: {property: 'v', aggregation: 'MAX'}}}})",
+                    "CALL gds.graph.project('g', '*', {All: {type: '*', properties: {w: {aggregation: 'SUM'}}}})",
+                    "CALL gds.graph.project('g', '*', {All: {type: '*', properties: {w: {aggregation: 'COUNT', defaultValue: 5.0}}}})",
                     "MATCH (a) OPTIONAL MATCH (a)-[r:R]->(b) RETURN gds.graph.project('g', a, b, {relationshipProperties: {w: coalesce(r.w, 0.0)}}, {undirectedRelationshipTypes: ['*']})",
                     "MATCH (a) OPTIONAL MATCH (a)-[r]->(b) RETURN gds.graph.project('g', a, b, {relationshipType: type(r), relationshipProperties: {w: coalesce(r.w, r.v, 0.0)}}, {undirectedRelationshipTypes: ['S']})");
 
@@ -193,6 +195,7 @@ final class OpenGdsTest {
                         "pageRank.stats('g', {dampingFactor: 1})",
                         "pageRank.stats('g', {relationshipWeightProperty: 'missing'})",
                         "listProgress('missing')",
+                        "graph.project('other', '*', {R: {properties: 'missing'}})",
                         "leiden.stream('g', {consecutiveIds: true, includeIntermediateCommunities: true})")) {
             Function<Driver, String> code =
                     driver ->

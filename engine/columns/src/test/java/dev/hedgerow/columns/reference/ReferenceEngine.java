@@ -85,6 +85,7 @@ public final class ReferenceEngine {
                         clock,
                         environment.random(),
                         new StatementContext(
+                                "",
                                 Dbms.NONE,
                                 GraphHistory.NONE,
                                 new NestedQueries(Procedures.STANDARD),

@@ -129,6 +129,7 @@ final class ResultComparison {
                         environment.clock(),
                         environment.random(),
                         new StatementContext(
+                                "",
                                 Dbms.NONE,
                                 GraphHistory.NONE,
                                 new NestedQueries(Procedures.STANDARD),

@@ -18,6 +18,21 @@ public record Hierarchy(List<Scored> levels, boolean hasConverged) {
         return levels.getLast();
     }
 
+    /**
+     * The ids of a node's communities, finest first. The coarsest has the id of its first node. The
+     * others derive theirs from that of their first node and from their level, because applications
+     * key the communities of all levels by id.
+     *
+     * @param ids of the nodes; if all are below 2^53, so are the results
+     */
+    public List<Long> path(int node, long[] ids) {
+        return IntStream.range(0, levels.size())
+                .mapToObj(level ->
+                        ids[levels.get(level).partition().representative(node)]
+                                ^ (level == levels.size() - 1 ? 0 : Leiden.mix(level + 1) >>> 12))
+                .toList();
+    }
+
     /** Without each level to which the next one adds less modularity than the tolerance. */
     public Hierarchy distinct(double tolerance) {
         var kept = new ArrayList<>(List.of(coarsest()));

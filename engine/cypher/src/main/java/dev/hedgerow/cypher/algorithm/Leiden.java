@@ -31,8 +31,7 @@ public final class Leiden {
     private final double randomness;
     private final long seed;
 
-    /** The resolution, divided by the sum of all degrees. */
-    private final double scale;
+    private final double resolution;
 
     /**
      * @param resolution above 1 for smaller communities
@@ -49,7 +48,7 @@ public final class Leiden {
         this.communities = communities;
         this.seed = seed;
         randomness = settings.randomness();
-        scale = level.total > 0 ? settings.resolution() / level.total : 0;
+        resolution = settings.resolution();
         long[] sorted = level.arrays.longs();
         Arrays.setAll(sorted, node -> (mix(keys[node] ^ seed) << Integer.SIZE) | node);
         Arrays.sort(sorted);
@@ -130,7 +129,7 @@ public final class Leiden {
     }
 
     /** The finalizer of SplitMix64 (Steele, Lea and Flood, OOPSLA 2014). */
-    private static long mix(long value) {
+    static long mix(long value) {
         long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
         mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
         return mixed ^ (mixed >>> 31);
@@ -155,14 +154,14 @@ public final class Leiden {
             int node = waiting.remove();
             int own = communities[node];
             double degree = level.degrees[node];
+            double share = share(degree);
             totals[own] -= degree;
             adjacent.collect(node, communities);
             int best = own;
-            double highest =
-                    adjacent.weight(own) - scale * degree * totals[own] + Level.GAIN_MIN * degree;
+            double highest = adjacent.weight(own) - share * totals[own] + Level.GAIN_MIN * degree;
             for (int i = 0; i < adjacent.count(); i++) {
                 int other = adjacent.group(i);
-                double gain = adjacent.weight(other) - scale * degree * totals[other];
+                double gain = adjacent.weight(other) - share * totals[other];
                 if (gain > highest) {
                     best = other;
                     highest = gain;
@@ -201,12 +200,13 @@ public final class Leiden {
         IntPredicate isWellConnected =
                 part ->
                         cuts[part]
-                                >= scale * totals[part] * (whole[communities[part]] - totals[part]);
+                                >= share(totals[part]) * (whole[communities[part]] - totals[part]);
         for (int node : order) {
             if (isJoined[node] || !isWellConnected.test(node)) {
                 continue;
             }
             double degree = level.degrees[node];
+            double share = share(degree);
             adjacent.collect(node, parts);
             int best = node;
             double highest = Double.NEGATIVE_INFINITY;
@@ -215,7 +215,7 @@ public final class Leiden {
                 if (communities[part] != communities[node]) {
                     continue;
                 }
-                double gain = adjacent.weight(part) - scale * degree * totals[part];
+                double gain = adjacent.weight(part) - share * totals[part];
                 if (gain >= 0 && isWellConnected.test(part)) {
                     double score = gain + randomness * gumbel(node, part);
                     best = score > highest ? part : best;
@@ -230,6 +230,14 @@ public final class Leiden {
             }
         }
         return parts;
+    }
+
+    /**
+     * The weight that chance would put between a degree and each unit of another, times the
+     * resolution.
+     */
+    private double share(double degree) {
+        return degree > 0 ? resolution * (degree / level.total) : 0;
     }
 
     /** The weight from each node to the rest of its community. */

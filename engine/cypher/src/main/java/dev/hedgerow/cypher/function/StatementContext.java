@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class StatementContext {
     private static final int DEPTH_MAX = 8;
 
+    private final String text;
     private final Dbms dbms;
     private final GraphHistory history;
     private final NestedQuery.Factory queries;
@@ -25,22 +26,33 @@ public final class StatementContext {
      * @param budget of the whole statement
      */
     public StatementContext(
-            Dbms dbms, GraphHistory history, NestedQuery.Factory queries, Budget budget) {
-        this(dbms, history, queries, budget, null);
+            String text,
+            Dbms dbms,
+            GraphHistory history,
+            NestedQuery.Factory queries,
+            Budget budget) {
+        this(text, dbms, history, queries, budget, null);
     }
 
     private StatementContext(
+            String text,
             Dbms dbms,
             GraphHistory history,
             NestedQuery.Factory queries,
             Budget budget,
             @Nullable StatementContext outer) {
+        this.text = text;
         this.dbms = dbms;
         this.history = history;
         this.queries = queries;
         this.budget = budget;
         this.outer = outer;
         this.depth = outer == null ? 0 : outer.depth + 1;
+    }
+
+    /** The statement as its caller has sent it. */
+    public String text() {
+        return text;
     }
 
     public Dbms dbms() {
@@ -61,7 +73,7 @@ public final class StatementContext {
             throw CypherError.UNSUPPORTED.of(
                     "Queries in strings are nested more than %d levels deep.".formatted(DEPTH_MAX));
         }
-        return new StatementContext(dbms, history, queries, budget, this);
+        return new StatementContext(text, dbms, history, queries, budget, this);
     }
 
     /**

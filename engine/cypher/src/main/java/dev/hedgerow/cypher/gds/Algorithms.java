@@ -223,6 +223,10 @@ final class Algorithms {
                 config,
                 mode,
                 (projection, call) -> {
+                    if (projection.isMixed()) {
+                        throw call.failure(
+                                "Louvain ignores directions, and would count the undirected types twice. Project all types as 'UNDIRECTED', or none.");
+                    }
                     CsrGraph graph = projection.graph(weight, call);
                     return Louvain.of(
                             projection.directedTypes().isEmpty()
@@ -248,12 +252,7 @@ final class Algorithms {
             long[] ids = projection.ids();
             IntFunction<@Nullable Object> named = names.of(coarsest, ids, call);
             IntFunction<@Nullable Object> levels =
-                    node ->
-                            hasAllLevels
-                                    ? hierarchy.levels().stream()
-                                            .map(each -> ids[each.partition().representative(node)])
-                                            .toList()
-                                    : null;
+                    node -> hasAllLevels ? hierarchy.path(node, ids) : null;
             // As in GDS, the lists of levels are written also for small communities.
             return new Mode.Result(
                     hasAllLevels ? levels : named,

@@ -94,7 +94,7 @@ final class Catalog {
     /** Clients look for the first words. */
     static RuntimeException missing(Call call, String name) {
         return call.failure(
-                "Graph with name `%.256s` does not exist on database `%s`. Create it with gds.graph.project. A projection belongs to one token and branch, and ends when it is idle, with an erasure, and with the process that has it."
+                "Graph with name `%.256s` does not exist on database `%s`. Create it with gds.graph.project. A projection belongs to one token and branch, and ends when it is idle or others need its memory, with an erasure, and with the process that has it."
                         .formatted(name, of(call).database()));
     }
 

@@ -198,6 +198,14 @@ final class CypherProjection implements Accumulator {
         if (settings == null) {
             return null;
         }
+        for (String type : settings.undirected()) {
+            if (!type.equals("*") && !schema.types().containsKey(type)) {
+                throw settings.config()
+                        .failure(
+                                "No row has the 'relationshipType' '%s' of 'undirectedRelationshipTypes'. Correct it, or use ['*']."
+                                        .formatted(type));
+            }
+        }
         // A node can have come both as itself and as its id.
         memory.reserve(2L * Long.BYTES * seen.size());
         long[] all = Arrays.copyOf(ids, seen.size());
@@ -223,6 +231,8 @@ final class CypherProjection implements Accumulator {
                 "projectMillis",
                 watch.lap(),
                 "configuration",
-                config.finish());
+                config.finish(),
+                "query",
+                context.statement().text());
     }
 }

@@ -182,7 +182,7 @@ enum Mode {
             long found = Call.findNumbered(call.graph(), nodes, ids[node], call.budget());
             if (found == GraphData.NONE || writer.isDeleted(found)) {
                 throw call.failure(
-                        "The projected node with id() %d is not in the graph any more. Nothing was written. Drop the projection, and project again."
+                        "The projection has the id() %d, but the graph has no such node now. Nothing was written. Drop the projection, and project the nodes again."
                                 .formatted(ids[node]));
             }
             Object value = result.value().apply(node);

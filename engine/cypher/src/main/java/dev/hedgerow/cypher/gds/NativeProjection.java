@@ -30,6 +30,7 @@ final class NativeProjection {
 
     private final Call call;
     private final Config config;
+    private final Set<String> storedProperties;
     private final Projection.Schema schema = new Projection.Schema();
 
     private enum Orientation {
@@ -52,8 +53,14 @@ final class NativeProjection {
             return this != DEFAULT && this != NONE;
         }
 
-        /** {@code SINGLE} may keep any value, and the smallest does not depend on their order. */
+        /**
+         * Passes over NaN, which is a missing value. {@code SINGLE} may keep any, and the smallest
+         * does not depend on their order.
+         */
         double merge(double one, double other) {
+            if (Double.isNaN(one) || Double.isNaN(other)) {
+                return Double.isNaN(one) ? other : one;
+            }
             return switch (this) {
                 case SUM, COUNT -> one + other;
                 case MAX -> Math.max(one, other);
@@ -77,6 +84,7 @@ final class NativeProjection {
 
     private NativeProjection(Call call) {
         this.call = call;
+        this.storedProperties = call.graph().vocabulary().relationshipProperties();
         this.config = new Config(call.procedure().name(), call.value(3));
     }
 
@@ -194,12 +202,12 @@ final class NativeProjection {
                 .nodes(own -> labels.contains(ANY) || own.stream().anyMatch(labels::contains));
     }
 
-    /** The label or type in the graph. */
+    /** The label, type or property in the graph. */
     private String source(Config options, String option, String name, Set<String> known) {
         String source = options.show(option, options.text(option).orElse(name));
         if (!source.equals(ANY) && !known.contains(source)) {
             throw config.failure(
-                    "The graph has no %s '%s'. Correct its name, or use '*' for all."
+                    "The graph has no %s '%s' to project. Correct its name."
                             .formatted(option, source));
         }
         return source;
@@ -244,7 +252,7 @@ final class NativeProjection {
     }
 
     private Property property(String name, Config options, Aggregation ofType) {
-        String source = options.show("property", options.text("property").orElse(name));
+        String source = source(options, "property", name, storedProperties);
         Aggregation own = options.choice("aggregation", ofType);
         Aggregation aggregation = own == Aggregation.DEFAULT ? ofType : own;
         if (source.equals(ANY) && aggregation != Aggregation.COUNT) {
@@ -279,16 +287,14 @@ final class NativeProjection {
 
     private LongToDoubleFunction reader(Property property) {
         GraphData.PropertyReader values = call.graph().relationshipProperty(property.source());
-        LongToDoubleFunction number =
-                each ->
-                        Projection.number(
-                                config, property.source(), values.get(each), property.otherwise());
-        if (property.source().equals(ANY)) {
-            return _ -> 1;
+        if (property.aggregation() == Aggregation.COUNT) {
+            return each -> property.source().equals(ANY) || values.get(each) != null ? 1 : 0;
         }
-        return property.aggregation() == Aggregation.COUNT
-                ? each -> Double.isNaN(number.applyAsDouble(each)) ? 0 : 1
-                : number;
+        double otherwise =
+                property.aggregation() == Aggregation.SUM && Double.isNaN(property.otherwise())
+                        ? 0
+                        : property.otherwise();
+        return each -> Projection.number(config, property.source(), values.get(each), otherwise);
     }
 
     /** Sorts the relationships of one type, and adds one edge for each run of parallel ones. */

@@ -125,6 +125,11 @@ final class Projection implements ProjectionCatalog.Content {
                 .toList();
     }
 
+    /** Whether it has both directed and undirected types. */
+    boolean isMixed() {
+        return schema.types().values().stream().map(Type::isUndirected).distinct().count() > 1;
+    }
+
     /** The graph with a property as its weights, which must all be usable. */
     CsrGraph graph(Optional<String> weight, Call call) {
         if (weight.isEmpty()) {

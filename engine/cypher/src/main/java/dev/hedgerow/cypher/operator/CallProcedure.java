@@ -104,7 +104,10 @@ public record CallProcedure(
                             out.values(each.slot().index())[size] = found.get(each.column());
                         }
                         size++;
-                    } else if (!advance()) {
+                    } else if (size > 0 && memory.bytes() > Batch.BYTES_MAX) {
+                        // The memory of finished calls is free only once their rows are consumed.
+                        break;
+                    } else if (!advance(size)) {
                         break;
                     }
                 }
@@ -112,12 +115,15 @@ public record CallProcedure(
                 return size == 0 ? null : out;
             }
 
-            private boolean advance() {
+            private boolean advance(int size) {
                 Batch in = nextRow();
                 if (in == null) {
                     return false;
                 }
                 close();
+                if (size == 0) {
+                    memory.clear();
+                }
                 rows = call(in, row, execution, memory);
                 return true;
             }

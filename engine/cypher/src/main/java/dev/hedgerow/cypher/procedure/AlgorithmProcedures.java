@@ -143,12 +143,7 @@ final class AlgorithmProcedures {
         call.stream(
                 IntStream.range(0, sorted.ids().length)
                         .mapToObj(i -> {
-                            List<Long> own =
-                                    hierarchy.levels().stream()
-                                            .map(level ->
-                                                    sorted.ids()[
-                                                            level.partition().representative(i)])
-                                            .toList();
+                            List<Long> own = hierarchy.path(i, sorted.ids());
                             return Arrays.<@Nullable Object>asList(
                                     sorted.nodes().node(i), own.getLast(), own);
                         })

@@ -89,7 +89,7 @@ public final class Engine {
                 new ApplySchema(graphs, new UnfinishedChange(operations), erase, Failpoints.none());
         changeRule = new ChangeRule(graphs, operations, applySchema);
         watchdog = new Watchdog(environment);
-        projections = new Projections(queries, environment);
+        projections = new Projections(queries, settings.workingBytes() / 2, environment);
     }
 
     /**

@@ -4,8 +4,9 @@ import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.ProjectionCatalog;
 import dev.hedgerow.cypher.ProjectionCatalog.Entry;
 import dev.hedgerow.cypher.ProjectionCatalog.Job;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -14,6 +15,7 @@ import dev.hedgerow.query.Queries;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,12 +27,15 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The projections of all callers of this process. Each ends with the {@link Dependencies} of the
- * transaction that has made it, or when it is idle. Every use checks that, so the thread that
- * sweeps only frees memory sooner. Thread-safe.
+ * transaction that has used it last, when it is idle, or to make room. Every use checks that, so
+ * the thread that sweeps only frees memory sooner. Thread-safe.
  */
 final class Projections {
     private static final Duration IDLE = Duration.ofHours(1);
@@ -40,6 +45,7 @@ final class Projections {
     private static final long OVERHEAD_BYTES = 64 << 10;
 
     private final Queries queries;
+    private final long bytesMax;
     private final Environment environment;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Scope, Map<String, Held>> scopes = new HashMap<>();
@@ -47,7 +53,8 @@ final class Projections {
     private boolean isSweeping;
 
     /** Within which a name is unique. */
-    private record Scope(GraphId graph, ViewAddress at, String account, String client) {}
+    private record Scope(
+            GraphId graph, ViewAddress at, String tenant, String account, String client) {}
 
     private record ScopedJob(Scope scope, Job job) {}
 
@@ -58,17 +65,22 @@ final class Projections {
     private static final class Held {
         final Scope scope;
         final Entry entry;
-        final Dependencies dependencies;
+        final long bytes;
         final Runnable free;
-        volatile Deadline idle;
+
+        /** Throws once the projection has ended. */
+        volatile Runnable check;
+
+        volatile long usedNanos;
         int references = 1;
 
-        Held(Scope scope, Entry entry, Dependencies dependencies, Runnable free, Deadline idle) {
+        Held(Scope scope, Entry entry, long bytes, Runnable free, Runnable check, long usedNanos) {
             this.scope = scope;
             this.entry = entry;
-            this.dependencies = dependencies;
+            this.bytes = bytes;
             this.free = free;
-            this.idle = idle;
+            this.check = check;
+            this.usedNanos = usedNanos;
         }
 
         void release() {
@@ -78,7 +90,11 @@ final class Projections {
         }
     }
 
-    Projections(Queries queries, Environment environment) {
+    /**
+     * @param bytesMax of all projections; an account gets half
+     */
+    Projections(Queries queries, long bytesMax, Environment environment) {
+        this.bytesMax = bytesMax;
         this.queries = queries;
         this.environment = environment;
     }
@@ -95,6 +111,63 @@ final class Projections {
     private List<Held> all() {
         return locked(
                 () -> scopes.values().stream().flatMap(each -> each.values().stream()).toList());
+    }
+
+    /**
+     * Evicts the least recently used projections of those who have more than the caller would,
+     * first among tenants and then among the accounts of its own. So nobody can keep others out by
+     * holding memory.
+     *
+     * @throws HedgerowException LIMIT_EXCEEDED, which drivers do not repeat: waiting frees nothing
+     */
+    private void makeRoom(Scope scope, String name, long bytes) {
+        List<Held> all = all();
+        if (bytes(all.stream().filter(each -> each.scope.account().equals(scope.account()))) + bytes
+                > bytesMax / 2) {
+            throw full(name, bytes, "this token", bytesMax / 2);
+        }
+        for (; bytes(all.stream()) + bytes > bytesMax; all = all()) {
+            List<Held> ofTenant =
+                    all.stream()
+                            .filter(each -> each.scope.tenant().equals(scope.tenant()))
+                            .toList();
+            var _ =
+                    remove(
+                            victim(all, Scope::tenant, scope, bytes)
+                                    .or(() -> victim(ofTenant, Scope::account, scope, bytes))
+                                    .orElseThrow(() -> full(name, bytes, "this node", bytesMax)));
+        }
+    }
+
+    private static Optional<Held> victim(
+            List<Held> among, Function<Scope, String> owner, Scope caller, long more) {
+        Map<String, Long> owned =
+                among.stream()
+                        .collect(
+                                Collectors.toMap(
+                                        each -> owner.apply(each.scope),
+                                        each -> each.bytes,
+                                        Long::sum));
+        long own = owned.getOrDefault(owner.apply(caller), 0L) + more;
+        ToLongFunction<Held> ofOwner = each -> owned.getOrDefault(owner.apply(each.scope), 0L);
+        return among.stream()
+                .filter(each -> ofOwner.applyAsLong(each) > own)
+                .min(
+                        Comparator.comparingLong(ofOwner)
+                                .reversed()
+                                .thenComparingLong(each -> each.usedNanos));
+    }
+
+    private static long bytes(Stream<Held> some) {
+        return some.mapToLong(each -> each.bytes).sum();
+    }
+
+    private static HedgerowException full(String name, long bytes, String whose, long max) {
+        return HedgerowException.of(
+                Failure.LIMIT_EXCEEDED,
+                "The projection '%s' needs %,d KiB, which the %,d MiB for the projections of %s do not leave. Drop others with gds.graph.drop, also on other branches, project less, or raise HEDGEROW_HEAP."
+                        .formatted(name, bytes >> 10, max >> 20, whose),
+                Map.of("bytes", max));
     }
 
     /** Returns false if the name is taken. */
@@ -134,8 +207,8 @@ final class Projections {
      */
     private boolean isAlive(Held held) {
         try {
-            held.dependencies.check();
-            if (!held.idle.passed(environment.clock())) {
+            held.check.run();
+            if (environment.clock().nanos() - held.usedNanos < IDLE.toNanos()) {
                 return true;
             }
         } catch (HedgerowException e) {
@@ -197,7 +270,11 @@ final class Projections {
 
         private Scope scope() {
             return new Scope(
-                    call.graph().id(), call.at(), call.access().account(), call.access().client());
+                    call.graph().id(),
+                    call.at(),
+                    call.access().origin().tenant(),
+                    call.access().account(),
+                    call.access().client());
         }
 
         @Override
@@ -208,35 +285,45 @@ final class Projections {
 
         @Override
         public boolean add(Entry entry) {
-            dependencies.add(entry.version().epoch());
-            dependencies.check();
-            var held =
-                    new Held(
-                            scope(),
-                            entry,
-                            dependencies,
-                            retain(entry),
-                            environment.clock().deadline(IDLE));
-            boolean isNew = put(held);
-            Undo open = undo;
-            if (isNew && open != null) {
-                var _ = locked(() -> open.added.add(held));
-            }
-            return isNew;
+            Runnable check = check(entry);
+            check.run();
+            Scope scope = scope();
+            long bytes = entry.content().bytes() + OVERHEAD_BYTES;
+            return locked(() -> {
+                makeRoom(scope, entry.name(), bytes);
+                var held =
+                        new Held(
+                                scope,
+                                entry,
+                                bytes,
+                                queries.retain(scope.account(), bytes),
+                                check,
+                                environment.clock().nanos());
+                Undo open = undo;
+                return put(held) && (open == null || open.added.add(held));
+            });
         }
 
-        /** Drivers repeat a transaction after an overload, and waiting frees no projection. */
-        private Runnable retain(Entry entry) {
-            long bytes = entry.content().bytes() + OVERHEAD_BYTES;
-            try {
-                return queries.retain(call.access().account(), bytes);
-            } catch (HedgerowException e) {
-                throw HedgerowException.causedBy(
-                        e,
-                        Failure.LIMIT_EXCEEDED,
-                        "There is no memory left for the %,d KiB of the projection '%s'. Drop others with gds.graph.drop, also on other branches, project less, or raise HEDGEROW_HEAP."
-                                .formatted(bytes >> 10, entry.name()));
+        /**
+         * A transaction outlasts its tag, but nobody could reach the projections of a deleted one.
+         */
+        private Runnable check(Entry entry) {
+            Dependencies own = dependencies;
+            own.add(entry.version().epoch());
+            Graph graph = call.graph();
+            if (!(call.at() instanceof ViewAddress.Head(String name))
+                    || graph.findBranch(name).isPresent()) {
+                return own::check;
             }
+            CommitTimestamp created = graph.tag(name).created();
+            return () -> {
+                own.check();
+                if (!graph.tag(name).created().equals(created)) {
+                    throw HedgerowException.of(
+                            Failure.BRANCH_NOT_FOUND,
+                            "The tag '%s' was deleted and created again.".formatted(name));
+                }
+            };
         }
 
         private Optional<Held> held(String name) {
@@ -289,7 +376,9 @@ final class Projections {
                 return Optional.empty();
             }
             try {
-                held.idle = environment.clock().deadline(IDLE);
+                // The caller can have a newer JWT or session than the one that made the projection.
+                held.check = check(held.entry);
+                held.usedNanos = environment.clock().nanos();
                 return Optional.of(work.apply(held.entry));
             } finally {
                 var _ =

@@ -39,9 +39,6 @@ public final class WorkScheduler {
     private final QuerySlots slots;
     private final MemoryPool pool;
 
-    /** Bounds the part of the pool that is held while nothing runs. */
-    private final MemoryPool retained;
-
     private final SpillFiles spills;
 
     /**
@@ -54,7 +51,6 @@ public final class WorkScheduler {
         this.tracer = environment.tracer();
         this.slots = new QuerySlots(clock, slots);
         this.pool = new MemoryPool(bytes);
-        this.retained = new MemoryPool(bytes / 2);
     }
 
     /**
@@ -138,24 +134,14 @@ public final class WorkScheduler {
     }
 
     /**
-     * Takes memory for data that outlasts all transactions. Such data gets at most half of the
-     * pool, and of each owner's half.
+     * Takes memory for data that outlasts all transactions.
      *
      * @return gives the memory back
      * @throws HedgerowException OVERLOADED
      */
     public Runnable retain(String owner, long bytes) {
-        retained.take(owner, bytes);
-        try {
-            pool.take(owner, bytes);
-        } catch (HedgerowException e) {
-            retained.give(owner, bytes);
-            throw e;
-        }
-        return () -> {
-            pool.give(owner, bytes);
-            retained.give(owner, bytes);
-        };
+        pool.take(owner, bytes);
+        return () -> pool.give(owner, bytes);
     }
 
     private static <T extends @Nullable Object> T run(

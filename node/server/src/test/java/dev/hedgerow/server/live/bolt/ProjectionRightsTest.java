@@ -12,6 +12,7 @@ import dev.hedgerow.server.live.BoltDrivers;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +98,50 @@ final class ProjectionRightsTest {
 
         assertThat(server.post("/v1/graphs/stored/queries/names/run", Map.of()).body())
                 .contains("has no projections");
+    }
+
+    @Test
+    void projectionEndsWithItsTag() {
+        var _ = graph("tagged");
+        ok(server.post("/v1/graphs/tagged/tags", Map.of("name", "v1")));
+        ok(server.cypher(server.token(), "tagged", "v1", PROJECT));
+        ok(server.delete("/v1/graphs/tagged/tags/v1"));
+        ok(server.post("/v1/graphs/tagged/tags", Map.of("name", "v1")));
+
+        assertThat(ok(server.cypher(server.token(), "tagged", "v1", NAMES)).json().get("rows"))
+                .isEmpty();
+    }
+
+    @Test
+    void greedyTokensLoseProjectionsToOneThatHasFewer() {
+        Driver admin = graph("full");
+        var greedy = new ArrayList<Driver>();
+        for (int i = 0; i < 2; i++) {
+            Driver each =
+                    drivers.connect(
+                            port,
+                            "full",
+                            ok(server.post("/v1/tokens", Map.of("name", "greedy", "right", "read")))
+                                    .text("token"));
+            assertThatThrownBy(() ->
+                            rows(
+                                    each,
+                                    "UNWIND range(1, 100000) AS i CALL gds.graph.project('g' + i, '*', '*') YIELD graphName RETURN count(*)"))
+                    .hasMessageContaining("for the projections of this token");
+            greedy.add(each);
+        }
+
+        rows(admin, "UNWIND range(1, 100000) AS i RETURN gds.graph.project('large', i).nodeCount");
+
+        assertThat(greedy)
+                .allSatisfy(each ->
+                        assertThat(
+                                        rows(
+                                                each,
+                                                "RETURN gds.graph.exists('g1'), gds.graph.exists('g50')"))
+                                .isEqualTo("[[FALSE, TRUE]]"));
+        rows(admin, "DROP DATABASE full");
+        server.awaitGauge("hedgerow.working.memory", 0);
     }
 
     @Test
