@@ -24,6 +24,8 @@ public final class Leiden {
 
     public static final double TOLERANCE = 1e-4;
 
+    private static final double LN_2 = StrictMath.log(2);
+
     private final Level level;
     private final long[] keys;
     private final int[] communities;
@@ -49,16 +51,13 @@ public final class Leiden {
         this.seed = seed;
         randomness = settings.randomness();
         resolution = settings.resolution();
-        long[] sorted = level.arrays.longs();
-        Arrays.setAll(sorted, node -> (mix(keys[node] ^ seed) << Integer.SIZE) | node);
-        Arrays.sort(sorted);
         order = level.arrays.ints();
-        Arrays.setAll(order, position -> (int) sorted[position]);
+        order(0, order.length, 0);
     }
 
     /**
      * @param graph undirected
-     * @param keys identify the nodes, independently of the other nodes
+     * @param keys identify the nodes, independently of the other nodes; ascending from 0
      */
     public static Hierarchy of(CsrGraph graph, long[] keys, Settings settings, Reservation memory) {
         int[] communities = new CountedArrays(graph.nodes(), memory).singletons();
@@ -115,6 +114,23 @@ public final class Leiden {
         }
     }
 
+    /**
+     * Orders some nodes by their keys XOR the seed, into {@link #order} from a position. Keys are
+     * hashes, so this order is random, but it reads the rows in runs.
+     */
+    private void order(int from, int to, int position) {
+        if (to - from <= 1) {
+            Arrays.fill(order, position, position + to - from, from);
+            return;
+        }
+        long bit = Long.highestOneBit(keys[from] ^ keys[to - 1]);
+        int found = Arrays.binarySearch(keys, from, to, keys[to - 1] & -bit);
+        int middle = found < 0 ? ~found : found;
+        boolean swaps = (seed & bit) != 0;
+        order(from, middle, swaps ? position + to - middle : position);
+        order(middle, to, swaps ? position : position + middle - from);
+    }
+
     /** A group inherits the community of its nodes, and the key of its first one. */
     private Leiden contracted(int[] groups, int count, Settings settings) {
         level.arrays.renumber(communities);
@@ -161,7 +177,7 @@ public final class Leiden {
             double highest = adjacent.weight(own) - share * totals[own] + Level.GAIN_MIN * degree;
             for (int i = 0; i < adjacent.count(); i++) {
                 int other = adjacent.group(i);
-                double gain = adjacent.weight(other) - share * totals[other];
+                double gain = adjacent.sum(i) - share * totals[other];
                 if (gain > highest) {
                     best = other;
                     highest = gain;
@@ -208,18 +224,19 @@ public final class Leiden {
             double degree = level.degrees[node];
             double share = share(degree);
             adjacent.collect(node, parts);
+            long chance = mix(keys[node] + seed);
             int best = node;
             double highest = Double.NEGATIVE_INFINITY;
             for (int i = 0; i < adjacent.count(); i++) {
                 int part = adjacent.group(i);
-                if (communities[part] != communities[node]) {
-                    continue;
-                }
-                double gain = adjacent.weight(part) - share * totals[part];
-                if (gain >= 0 && isWellConnected.test(part)) {
-                    double score = gain + randomness * gumbel(node, part);
-                    best = score > highest ? part : best;
-                    highest = Math.max(score, highest);
+                double gain = adjacent.sum(i) - share * totals[part];
+                double score =
+                        communities[part] == communities[node] && gain >= 0
+                                ? score(chance + i, gain, highest)
+                                : Double.NEGATIVE_INFINITY;
+                if (score > highest && isWellConnected.test(part)) {
+                    best = part;
+                    highest = score;
                 }
             }
             if (best != node) {
@@ -260,12 +277,17 @@ public final class Leiden {
     }
 
     /**
-     * With this noise, the part of the highest score is drawn in proportion to {@code exp(gain /
-     * randomness)}: the Gumbel-max trick (Gumbel, 1954).
+     * Adds noise to a gain, so that the part of the highest score is drawn in proportion to {@code
+     * exp(gain / randomness)}: the Gumbel-max trick (Gumbel, 1954).
+     *
+     * @param highest a score below it need not be exact, which spares most logarithms
      */
-    private double gumbel(int node, int part) {
-        double uniform = ((mix(mix(keys[node] + seed) ^ keys[part]) >>> 12) + 0.5) * 0x1p-52;
-        return -StrictMath.log(-StrictMath.log(uniform));
+    private double score(long chance, double gain, double highest) {
+        long bits = mix(chance);
+        if (gain + randomness * LN_2 * (Long.numberOfLeadingZeros(~bits) + 1) < highest) {
+            return Double.NEGATIVE_INFINITY;
+        }
+        return gain - randomness * StrictMath.log(-StrictMath.log(((bits >>> 12) + 0.5) * 0x1p-52));
     }
 
     /** When no node joins a part, the connected parts of the communities are contracted. */

@@ -71,19 +71,21 @@ final class Level {
         double[] sums = next.doubles();
         int[] first = next.ints();
         int[] following = arrays.ints();
+        int[] edges = next.ints();
         Arrays.fill(first, -1);
         for (int node = nodes() - 1; node >= 0; node--) {
             following[node] = first[groups[node]];
             first[groups[node]] = node;
             sums[groups[node]] += degrees[node];
+            edges[groups[node]] += graph.offsets[node + 1] - graph.offsets[node];
         }
         int[] offsets = new CountedArrays(count + 1, memory).ints();
         int[] targets = {};
         double[] weights = {};
         int size = 0;
         for (int group = 0; group < count; group++) {
-            adjacent.collect(first[group], groups);
-            for (int member = following[first[group]]; member >= 0; member = following[member]) {
+            adjacent.clear(edges[group]);
+            for (int member = first[group]; member >= 0; member = following[member]) {
                 adjacent.add(member, groups);
             }
             if (adjacent.count() > targets.length - size) {
@@ -96,7 +98,7 @@ final class Level {
             for (int i = 0; i < adjacent.count(); i++) {
                 if (adjacent.group(i) != group) {
                     targets[size] = adjacent.group(i);
-                    weights[size++] = adjacent.weight(adjacent.group(i));
+                    weights[size++] = adjacent.sum(i);
                 }
             }
             offsets[group + 1] = size;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The results are compared with NetworkX in the tests of the Python client. */
@@ -39,7 +40,7 @@ final class AlgorithmMemoryTest {
                         (graph, memory) ->
                                 Leiden.of(
                                         graph,
-                                        new long[graph.nodes()],
+                                        LongStream.range(0, graph.nodes()).toArray(),
                                         new Leiden.Settings(1, 0, 2, 0, 0),
                                         memory),
                         (graph, memory) -> Louvain.of(graph, new Louvain.Settings(1, 5, 0), memory),
