@@ -207,7 +207,9 @@ public final class Captions {
                         values.keySet().stream()
                                 .filter(name -> values.get(name) instanceof String)
                                 .filter(isReadable)
-                                .max(byLength));
+                                .max(byLength))
+                // The generated id of an open graph looks like the application's own, and is not.
+                .or(() -> Stream.of("id", "uuid").filter(isSet).findFirst());
     }
 
     /** Whether a reader expects the caption of a node to be this property. */

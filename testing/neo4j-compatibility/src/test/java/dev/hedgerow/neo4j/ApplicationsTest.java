@@ -196,6 +196,13 @@ final class ApplicationsTest {
     }
 
     @Test
+    @LongTier
+    void nanoGraphRagAndTheClientOfGdsWorkOnTwoBranchesAtOnce()
+            throws IOException, InterruptedException {
+        python("retrieval", "with_communities.py", node.graph("communities"));
+    }
+
+    @Test
     void springDataSavesAndFindsAggregates() {
         try (var context = new AnnotationConfigApplicationContext()) {
             context.registerBean(Driver.class, () -> node.driver(node.graph("spring")));

@@ -93,7 +93,7 @@ final class Algorithms {
                             .accumulated(ranks);
             return new Mode.Result(
                     node -> ranks[node],
-                    (node, id) -> List.of(id, ranks[node]),
+                    (node, id) -> Arrays.<@Nullable Object>asList(id, ranks[node]),
                     () ->
                             Map.of(
                                     "ranIterations",

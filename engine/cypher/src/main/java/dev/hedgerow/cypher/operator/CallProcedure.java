@@ -65,69 +65,76 @@ public record CallProcedure(
 
     @Override
     public Operator operator(Operator input, SlotSet carried, Execution execution) {
-        return new RowOperator(input, execution) {
-            private final Reservation memory = new Reservation(execution.budget());
-            private Batch out = execution.batch();
-            private Iterator<List<@Nullable Object>> rows = Collections.emptyIterator();
+        return new Calls(input, carried, execution);
+    }
 
-            {
-                execution.onEnd(this::close);
+    private final class Calls extends RowOperator {
+        private final SlotSet carried;
+        private final Reservation memory;
+        private Batch out;
+        private Iterator<List<@Nullable Object>> rows = Collections.emptyIterator();
+
+        Calls(Operator input, SlotSet carried, Execution execution) {
+            super(input, execution);
+            this.carried = carried;
+            memory = new Reservation(execution.budget());
+            out = execution.batch();
+            execution.onEnd(this::close);
+        }
+
+        private void close() {
+            if (rows instanceof Call.Cursor cursor) {
+                cursor.close();
             }
+        }
 
-            private void close() {
-                if (rows instanceof Call.Cursor cursor) {
-                    cursor.close();
-                }
+        @Override
+        public void open() {
+            super.open();
+            close();
+            rows = Collections.emptyIterator();
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            // the consumer is done with the last batch, and a result that goes on is still in
+            // memory
+            if (!rows.hasNext() || rows instanceof Call.Cursor) {
+                memory.clear();
             }
-
-            @Override
-            public void open() {
-                super.open();
-                close();
-                rows = Collections.emptyIterator();
-            }
-
-            @Override
-            public @Nullable Batch next() {
-                // the consumer is done with the last batch, and a result that goes on is still in
-                // memory
-                if (!rows.hasNext() || rows instanceof Call.Cursor) {
-                    memory.clear();
-                }
-                int size = 0;
-                out = execution.next(out);
-                while (out.hasRoom(size)) {
-                    if (in != null && rows.hasNext()) {
-                        carried.copy(in, row, out, size);
-                        List<@Nullable Object> found = rows.next();
-                        for (Result each : results) {
-                            out.values(each.slot().index())[size] = found.get(each.column());
-                        }
-                        size++;
-                    } else if (size > 0 && memory.bytes() > Batch.BYTES_MAX) {
-                        // The memory of finished calls is free only once their rows are consumed.
-                        break;
-                    } else if (!advance(size)) {
-                        break;
+            int size = 0;
+            out = execution.next(out);
+            while (out.hasRoom(size)) {
+                if (in != null && rows.hasNext()) {
+                    carried.copy(in, row, out, size);
+                    List<@Nullable Object> found = rows.next();
+                    for (Result each : results) {
+                        out.values(each.slot().index())[size] = found.get(each.column());
                     }
+                    size++;
+                } else if (size > 0 && memory.bytes() > Batch.BYTES_MAX) {
+                    // The memory of finished calls is free only once their rows are consumed.
+                    break;
+                } else if (!advance(size)) {
+                    break;
                 }
-                out.setSize(size);
-                return size == 0 ? null : out;
             }
+            out.setSize(size);
+            return size == 0 ? null : out;
+        }
 
-            private boolean advance(int size) {
-                Batch in = nextRow();
-                if (in == null) {
-                    return false;
-                }
-                close();
-                if (size == 0) {
-                    memory.clear();
-                }
-                rows = call(in, row, execution, memory);
-                return true;
+        private boolean advance(int size) {
+            Batch in = nextRow();
+            if (in == null) {
+                return false;
             }
-        };
+            close();
+            if (size == 0) {
+                memory.clear();
+            }
+            rows = call(in, row, execution, memory);
+            return true;
+        }
     }
 
     private Iterator<List<@Nullable Object>> call(

@@ -266,6 +266,16 @@ final class ReviewGroupsTest {
     }
 
     @Test
+    void nodeWithOnlyAUuidHasItsOwnAsItsCaption() {
+        String id = "438cebbb-2c6e-4c1f-9d55-0e1f2a3b4c5d";
+        create(true);
+        post("/branches", Map.of("name", "dev"));
+        run("dev", "CREATE (:P {id: '" + id + "'})");
+
+        assertThat(text(open("dev"))).startsWith("+ P \"" + id);
+    }
+
+    @Test
     void captionCannotPoseAsAnotherNodeOrControlATerminal() {
         create(true);
         run("main", "CREATE (:P {name: 'Papa'})");
