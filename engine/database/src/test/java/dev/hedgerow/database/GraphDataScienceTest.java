@@ -379,6 +379,16 @@ final class GraphDataScienceTest {
     }
 
     @Test
+    void subqueryUsesOneNameForEachRow() {
+        assertThat(
+                        rows(
+                                small(true),
+                                "UNWIND [1, 2] AS i CALL (i) { %s CALL gds.wcc.stats('g') YIELD componentCount %s RETURN componentCount } RETURN componentCount"
+                                        .formatted(PROJECT, DROP)))
+                .isEqualTo("[[2], [2]]");
+    }
+
+    @Test
     void endlessAlgorithmEndsAtItsDeadline() {
         var _ = graph(true, 2, List.of(List.of(0, 1, 1)));
         Session session = db.session("g");

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.live.BoltDrivers;
 import dev.hedgerow.server.live.LiveServer;
 import java.io.IOException;
@@ -113,6 +114,7 @@ final class ProjectionRightsTest {
     }
 
     @Test
+    @LongTier
     void greedyTokensLoseProjectionsToOneThatHasFewer() {
         Driver admin = graph("full");
         var greedy = new ArrayList<Driver>();
