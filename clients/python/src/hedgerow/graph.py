@@ -639,6 +639,7 @@ class Graph:
         if_from: str | None = None,
         if_head: str | None = None,
         message: str | None = None,
+        reason: str | None = None,
         progress: bool | None = None,
         key: str | None = None,
     ) -> Commit:
@@ -652,6 +653,7 @@ class Graph:
             if_from: The merge is refused unless this commit is the newest one of ``branch``.
             if_head: The merge is refused unless this commit is the newest one of ``into``.
             message: The message of the commit.
+            reason: Why an administrator merges although ``branch`` brings another owner's commits.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
             key: The idempotency key.
 
@@ -666,6 +668,7 @@ class Graph:
             **({"ifFrom": if_from} if if_from else {}),
             **({"ifHead": if_head} if if_head else {}),
             **({"message": message} if message else {}),
+            **({"reason": reason} if reason else {}),
         }
         call = Call("POST", self._path("merge"), body=body, key=key or new_key())
         return build(Commit, await_written(call, self._transport, f"merge {branch}", progress))

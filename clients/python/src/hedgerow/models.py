@@ -344,7 +344,7 @@ class Review:
     #: ``open``, ``returned``, ``merged`` or ``closed``
     state: Literal["open", "returned", "merged", "closed"]
     #: What the merge would do now, with the stored decisions. Absent if the review has ended, while
-    #: the node is too busy, and in a list if it takes long.
+    #: the node is too busy, and in lists.
     effect: ReviewEffect | None = None
     #: The last time that a reviewer gave it back to its author
     returned: ReviewReturn | None = None

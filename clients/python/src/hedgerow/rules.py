@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
 
@@ -20,6 +20,8 @@ class MergeRule:
     rows_per_hour: int
     deletions_per_hour: int
     labels: tuple[str, ...] | None = None
+    updates: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    attach: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,14 +69,23 @@ class Rules:
         rows_per_hour: int | None = None,
         deletions_per_hour: int | None = None,
         labels: Sequence[str] | None = None,
+        updates: Mapping[str, Sequence[str]] | None = None,
+        attach: Sequence[str] | None = None,
     ) -> GraphRules:
-        """Lets small reviews into a protected branch merge themselves. ``rows=None`` ends that."""
+        """Lets small reviews into a protected branch merge themselves. ``rows=None`` ends that.
+
+        A rule merges new nodes and the relationships among them. ``updates`` has, by label or
+        relationship type, the properties of existing rows that may change, and ``attach`` the
+        types of relationships that may end at existing nodes.
+        """
         limits = {
             "rows": rows,
             "deletions": deletions,
             "rowsPerHour": rows_per_hour,
             "deletionsPerHour": deletions_per_hour,
             "labels": None if labels is None else list(labels),
+            "updates": updates and {label: list(names) for label, names in updates.items()},
+            "attach": None if attach is None else list(attach),
         }
         given = {name: value for name, value in limits.items() if value is not None}
         return self._change("merges", branch, given or None)

@@ -1435,6 +1435,8 @@ export interface Merge {
     /** The merge is refused if `into` has another head */
     ifHead?: string;
     message?: string;
+    /** Why an administrator merges although the branch brings commits of another owner, or a check of its review fails */
+    reason?: string;
 }
 
 /** The preview of a merge. With violations, the merge would be refused. */
@@ -1471,15 +1473,15 @@ export interface MergeReview {
     ifDecisions?: string;
     /** Default: title and message of the review */
     message?: string;
-    /** Why the branch is merged although a check fails */
+    /** Why an administrator merges although a check fails, approvals are missing, or the branch brings commits of another owner */
     reason?: string;
 }
 
-/** Which reviews are merged when they are opened. They must also pass all checks, have no conflict, and change neither schema nor stored queries. */
+/** Which reviews are merged when they are opened: those with new nodes and the relationships among them, and with what the rule allows besides. They must also pass all checks, have no conflict, and change neither schema nor stored queries. An existing node never gains a label. */
 export interface MergeRule {
     /** The maximum number of changed rows in a review */
     rows: number;
-    /** The maximum number of deleted rows in a review. Default: 0. */
+    /** The maximum number of deleted rows in a review, with those that lose a label, a key or a unique value, or are deleted and created again. Default: 0. */
     deletions?: number;
     /** Of all reviews that the rule merges. Default: 100 times `rows`. */
     rowsPerHour?: number;
@@ -1487,6 +1489,10 @@ export interface MergeRule {
     deletionsPerHour?: number;
     /** All that a changed node may have before and after, and the relationship types. Default: any. */
     labels?: string[];
+    /** By label or relationship type, the properties of existing rows that may change. Default: none. */
+    updates?: Record<string, string[]>;
+    /** The types of new relationships that may begin or end at an existing node. Default: none, but for the `ABOUT` of a new fact in a memory. */
+    attach?: string[];
 }
 
 /** A request to move a graph with its subgraphs. */
@@ -1991,6 +1997,8 @@ export interface Query {
     id?: string;
     /** Whether the query first waits, at most for its timeout, until the vectors of `@embed` are computed */
     waitForVectors?: boolean;
+    /** Whether a query is refused that creates, merges, reverts or deletes branches, or changes tags, graphs or users */
+    stayOnBranch?: boolean;
 }
 
 /** What a query would return and need, found without running it. */
@@ -2229,7 +2237,7 @@ export interface Review {
     state: "open" | "returned" | "merged" | "closed";
     /** The last time that a reviewer gave it back to its author */
     returned?: ReviewReturn;
-    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in a list if it takes long. */
+    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in lists. */
     effect?: ReviewEffect;
     /** Who merged or closed it */
     endedBy?: string;
@@ -2292,6 +2300,10 @@ export interface ReviewEffect {
     schema: SchemaChange[];
     /** Names of the graph's queries that run now, and would fail after the merge */
     brokenQueries: string[];
+    /** The first 100 branches besides `from`, live or deleted, whose commits the merge brings */
+    otherBranches: string[];
+    /** Why commits of another owner block the merge, unless an administrator gives a reason */
+    foreignCommits?: string;
 }
 
 /** A page of reviews, newest first. `next` is the position of the next page. */

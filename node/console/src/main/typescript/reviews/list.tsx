@@ -3,7 +3,7 @@ import { useState } from "react";
 import { CircleCheck, GitBranch, GitMerge, GitPullRequestArrow, Undo2, X } from "lucide-react";
 import type { Review } from "../base/api";
 import { client, useBranches } from "../base/data";
-import { count, plural, totals } from "../base/format";
+import { plural } from "../base/format";
 import { Chip, Failure, Link, Loaded, Segments, Time } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
@@ -12,21 +12,10 @@ import { Page } from "../frame";
 import { type ReviewState, reviewPath, useReviews } from "./data";
 
 export function ReviewRow({ graph, review }: { graph: string; review: Review }) {
-    const { effect } = review;
-    const sum = effect && totals(effect.counts);
     return (
         <Link to={{ view: "review", graph, id: review.id }} className="list-row review-row" data-row>
             <b>{review.title || review.from}</b>
-            <span className="states">
-                {effect && effect.failedChecks.length > 0 && (
-                    <Chip tone="bad">{plural(effect.failedChecks.length, "check")} failed</Chip>
-                )}
-                {effect && effect.openConflicts > 0 && (
-                    <Chip tone="warn">{plural(effect.openConflicts, "conflict")}</Chip>
-                )}
-                {review.state === "returned" && <Chip tone="warn">returned</Chip>}
-            </span>
-            <span className="number muted">{sum && `${count(sum.inserted + sum.updated + sum.deleted)} changes`}</span>
+            <span className="states">{review.state === "returned" && <Chip tone="warn">returned</Chip>}</span>
             <span className="muted ellipsis">{review.author}</span>
             <span className="muted time">
                 <Time of={review.endedAt ?? review.createdAt} />

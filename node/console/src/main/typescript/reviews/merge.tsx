@@ -100,6 +100,15 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
                     {violations[0]!.problem}
                 </Gate>
             )}
+            {effect.otherBranches.length > 0 && (
+                <Gate
+                    tone={effect.foreignCommits ? "removed" : "changed"}
+                    icon={effect.foreignCommits ? <CircleX /> : <CircleAlert />}
+                    title={`It brings commits of ${effect.otherBranches.join(", ")}`}
+                >
+                    {effect.foreignCommits ?? "They count as merged afterwards, also if this branch has undone them."}
+                </Gate>
+            )}
             {effect.changedChecks.length > 0 && (
                 <Gate
                     tone="changed"
@@ -208,7 +217,7 @@ export function MergeCard({
     const failed = effect.failedChecks.length > 0;
     const { needed = 0, users = [] } = review.approvals ?? {};
     const lacksApprovals = users.length < needed;
-    const needsReason = failed || lacksApprovals;
+    const needsReason = failed || lacksApprovals || effect.foreignCommits !== undefined;
     const mayApprove = mayMerge && caller !== undefined && caller.user === caller.name && !users.includes(caller.name);
     const blocked =
         !mayMerge ||
@@ -254,7 +263,12 @@ export function MergeCard({
             <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
             {needsReason && mayMerge && caller?.right === "administer" && (
                 <label className="reason">
-                    Reason to merge {failed ? "although a check fails" : "without the approvals"}
+                    Reason to merge{" "}
+                    {failed
+                        ? "although a check fails"
+                        : lacksApprovals
+                          ? "without the approvals"
+                          : "the commits of others"}
                     <input
                         value={reason}
                         maxLength={1000}

@@ -9,6 +9,9 @@ const HOUR = 3600;
 const time = (seconds: number): string =>
     seconds % HOUR === 0 ? plural(seconds / HOUR, "hour") : plural(seconds, "second");
 
+const allowed = (verb: string, names: string[]): string =>
+    names.length > 0 ? ` They may ${verb} ${names.join(", ")}.` : "";
+
 export function Rules({ graph }: { graph: string }) {
     const rules = useQuery({
         queryKey: ["rules", graph],
@@ -16,9 +19,14 @@ export function Rules({ graph }: { graph: string }) {
     }).data;
     const sentences = [
         ...Object.entries(rules?.merges ?? {}).map(
-            ([branch, { rows, deletions, rowsPerHour, deletionsPerHour, labels }]) =>
+            ([branch, { rows, deletions, rowsPerHour, deletionsPerHour, labels, updates, attach }]) =>
                 `Reviews into ${branch} merge themselves with up to ${plural(rows, "row")} and ${plural(deletions!, "deletion")}` +
-                `${labels ? ` of ${labels.join(", ")}` : ""}; in an hour, ${count(rowsPerHour!)} and ${count(deletionsPerHour!)}.`,
+                `${labels ? ` of ${labels.join(", ")}` : ""}; in an hour, ${count(rowsPerHour!)} and ${count(deletionsPerHour!)}.` +
+                allowed(
+                    "update",
+                    Object.entries(updates ?? {}).flatMap(([label, names]) => names.map((name) => `${label}.${name}`)),
+                ) +
+                allowed("attach", attach ?? []),
         ),
         ...Object.entries(rules?.lifetimes ?? {}).map(([prefix, { ttlSeconds, deleteOnMerge }]) => {
             const ends = [

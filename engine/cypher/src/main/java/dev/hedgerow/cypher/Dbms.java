@@ -16,6 +16,9 @@ public interface Dbms {
     /** For a query that is not its caller's own text, such as a stored query or a check. */
     Dbms NONE = new Dbms() {};
 
+    /** Refuses a caller who may not use a procedure that calls any of the other methods. */
+    default void checkCall(String procedure) {}
+
     /** Empty for the node itself. */
     default String user() {
         return "";

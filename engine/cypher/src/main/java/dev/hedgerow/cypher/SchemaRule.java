@@ -83,6 +83,18 @@ public record SchemaRule(
 
     /** A statement that changes the schema or the catalog. The engine only parses it. */
     public sealed interface Command {
+        /** What kind of command it is, such as {@code DROP DATABASE}; for a call, the procedure. */
+        default String title() {
+            return switch (this) {
+                case Create _ -> "CREATE INDEX or CONSTRAINT";
+                case Drop _ -> "DROP INDEX or CONSTRAINT";
+                case Call call -> call.procedure();
+                case CreateDatabase _ -> "CREATE DATABASE";
+                case DropDatabase _ -> "DROP DATABASE";
+                case ChangeUser _ -> "CREATE, ALTER or DROP USER";
+            };
+        }
+
         /** {@code CREATE INDEX} or {@code CREATE CONSTRAINT}. */
         record Create(SchemaRule rule, boolean ifNotExists) implements Command {}
 

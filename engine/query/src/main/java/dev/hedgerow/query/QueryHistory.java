@@ -34,8 +34,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of a graph as one statement sees it. It ends at the statement's commit, and the name
- * of a branch means its release, as for every reader.
+ * The history of a graph as one statement sees it. Logs and lists end at the statement's commit and
+ * at releases. A difference of a branch is that of its head, which a merge would take, whatever is
+ * released.
  *
  * <p>Committed versions are compared like {@link Graph#diff}, and the changes of a previewed merge
  * are those that its review shows.
@@ -82,14 +83,29 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                 : releases.read(graph(), call.at(), at -> exactly(at, version.commit()));
     }
 
+    /** The end of a difference that names none: {@link #own}, or the head behind a release. */
+    private ViewAddress.AtTimestamp newest() {
+        return call.pair().get() == null
+                        && call.at() instanceof ViewAddress.Head(String branch)
+                        && releases.find(graph(), branch).isPresent()
+                ? resolve(call.at())
+                : own();
+    }
+
     private ViewAddress resolve(Object view) {
         if (view instanceof Instant time) {
-            ViewAddress.AtTimestamp own = own();
-            return time.isBefore(version.commit().instant())
-                    ? new ViewAddress.AtTime(own.branch(), time)
-                    : own;
+            ViewAddress.AtTimestamp newest = newest();
+            try (GraphView open = graph().view(newest)) {
+                return time.isBefore(open.commit().instant())
+                        ? new ViewAddress.AtTime(newest.branch(), time)
+                        : newest;
+            }
         }
-        try (GraphView open = releases.view(graph(), ViewAddress.parse((String) view))) {
+        return resolve(ViewAddress.parse((String) view));
+    }
+
+    private ViewAddress.AtTimestamp resolve(ViewAddress view) {
+        try (GraphView open = graph().view(view)) {
             return open.address();
         }
     }
@@ -97,8 +113,10 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     @Override
     public Rows<Change> changes(ResourceAccount account) {
         Comparison.Versions pair = call.pair().get();
+        ViewAddress.AtTimestamp end = newest();
         return toVersion(
-                pair == null ? mergeBase() : exactly(pair.source().from(), pair.fromCommit()),
+                pair == null ? mergeBase(end) : exactly(pair.source().from(), pair.fromCommit()),
+                end,
                 account);
     }
 
@@ -119,11 +137,11 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
         throw noBase("the branch of '%s' was deleted".formatted(call.at()));
     }
 
-    private ViewAddress mergeBase() {
+    private ViewAddress mergeBase(ViewAddress.AtTimestamp end) {
         String branch = branch();
         Optional<String> parent = graph().branch(branch).parent();
         if (parent.isEmpty()) {
-            return own();
+            return end;
         }
         ViewAddress base =
                 parent.filter(name -> graph().findBranch(name).isPresent())
@@ -132,13 +150,14 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 noBase(
                                         "no single commit is the merge base of '%s' and its parent"
                                                 .formatted(branch)));
-        try (GraphView view = graph().view(base)) {
-            if (!view.commit().isAfter(version.commit())) {
+        try (GraphView view = graph().view(base);
+                GraphView last = graph().view(end)) {
+            if (!view.commit().isAfter(last.commit())) {
                 return base;
             }
-            // The statement reads a release or the past, or a concurrent merge has overtaken it.
+            // The statement reads the past, or a concurrent merge has overtaken it.
             if (view.address().branch().equals(branch)) {
-                return own();
+                return end;
             }
         }
         throw noBase(
@@ -157,11 +176,10 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     public Rows<Change> diff(Object from, Optional<Object> to, ResourceAccount account) {
         return to.isPresent()
                 ? new Changes(resolve(from), resolve(to.get()), new LinkedHashMap<>(), account)
-                : toVersion(resolve(from), account);
+                : toVersion(resolve(from), newest(), account);
     }
 
-    private Rows<Change> toVersion(ViewAddress from, ResourceAccount account) {
-        ViewAddress own = own();
+    private Rows<Change> toVersion(ViewAddress from, ViewAddress own, ResourceAccount account) {
         Comparison.Versions pair = call.pair().get();
         SequencedMap<Object, Change> merged =
                 pair == null || pair.merge().isEmpty()

@@ -373,6 +373,8 @@ public final class History {
      * @param ifFrom the merge is refused if {@code from} has another head, so that it has no commit
      *     that you did not see
      * @param ifHead the merge is refused if {@code into} has another head
+     * @param reason why an administrator merges although the branch brings commits of another
+     *     owner, or a check of its review fails
      */
     public record Merge(
             String from,
@@ -381,7 +383,8 @@ public final class History {
             @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
             Optional<String> ifFrom,
             Optional<String> ifHead,
-            @Constraint(max = 4096) Optional<String> message) {
+            @Constraint(max = 4096) Optional<String> message,
+            @Constraint(max = 1000) Optional<String> reason) {
 
         /** A merge without preconditions. */
         public Merge(
@@ -397,7 +400,8 @@ public final class History {
                     policy,
                     Optional.empty(),
                     Optional.empty(),
-                    message);
+                    message,
+                    Optional.empty());
         }
     }
 

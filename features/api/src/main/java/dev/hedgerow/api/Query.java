@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param id names the query, so that it can be cancelled
  * @param waitForVectors whether the query first waits, at most for its timeout, until the vectors
  *     of {@code @embed} are computed
+ * @param stayOnBranch whether a query is refused that creates, merges, reverts or deletes branches,
+ *     or changes tags, graphs or users
  */
 public record Query(
         @Constraint(max = 65_536) String cypher,
@@ -32,7 +34,8 @@ public record Query(
         @Constraint(max = 4096) Optional<String> message,
         Optional<String> merge,
         @Constraint(min = 1, max = 64) Optional<String> id,
-        Optional<Boolean> waitForVectors) {
+        Optional<Boolean> waitForVectors,
+        Optional<Boolean> stayOnBranch) {
 
     /** A query on the default branch, with the node's limits. */
     public static Query of(String cypher) {
@@ -56,6 +59,7 @@ public record Query(
         builder.merge = merge;
         builder.id = id;
         builder.waitForVectors = waitForVectors;
+        builder.stayOnBranch = stayOnBranch;
         return builder;
     }
 
@@ -72,6 +76,7 @@ public record Query(
         private Optional<String> merge = Optional.empty();
         private Optional<String> id = Optional.empty();
         private Optional<Boolean> waitForVectors = Optional.empty();
+        private Optional<Boolean> stayOnBranch = Optional.empty();
 
         private Builder(String cypher) {
             this.cypher = cypher;
@@ -127,6 +132,11 @@ public record Query(
             return this;
         }
 
+        public Builder stayOnBranch(boolean stay) {
+            this.stayOnBranch = Optional.of(stay);
+            return this;
+        }
+
         public Query build() {
             return new Query(
                     cypher,
@@ -139,7 +149,8 @@ public record Query(
                     message,
                     merge,
                     id,
-                    waitForVectors);
+                    waitForVectors,
+                    stayOnBranch);
         }
     }
 

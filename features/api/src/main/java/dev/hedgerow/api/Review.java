@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code open}, {@code returned}, {@code merged} or {@code closed}
  * @param returned the last time that a reviewer gave it back to its author
  * @param effect what the merge would do now, with the stored decisions. Absent if the review has
- *     ended, while the node is too busy, and in a list if it takes long.
+ *     ended, while the node is too busy, and in lists.
  * @param endedBy who merged or closed it
  * @param reason why it was closed without a merge
  * @param merged the commit of the merge
@@ -99,6 +99,10 @@ public record Review(
      * @param schema how the merge changes the schema
      * @param brokenQueries names of the graph's queries that run now, and would fail after the
      *     merge
+     * @param otherBranches the first 100 branches besides {@code from}, live or deleted, whose
+     *     commits the merge brings
+     * @param foreignCommits why commits of another owner block the merge, unless an administrator
+     *     gives a reason
      */
     @SchemaName("ReviewEffect")
     public record Effect(
@@ -113,7 +117,9 @@ public record Review(
             List<String> changedChecks,
             Optional<String> objection,
             List<SchemaChange> schema,
-            List<String> brokenQueries) {}
+            List<String> brokenQueries,
+            List<String> otherBranches,
+            Optional<String> foreignCommits) {}
 
     /**
      * One change of the schema.
@@ -256,7 +262,8 @@ public record Review(
      *     it, the effect must be that from the opening of the review, and all decisions the
      *     caller's own.
      * @param message default: title and message of the review
-     * @param reason why the branch is merged although a check fails
+     * @param reason why an administrator merges although a check fails, approvals are missing, or
+     *     the branch brings commits of another owner
      */
     public record MergeReview(
             Optional<String> ifFrom,

@@ -11,22 +11,46 @@ public final class Rules {
     private Rules() {}
 
     /**
-     * Which reviews are merged when they are opened. They must also pass all checks, have no
-     * conflict, and change neither schema nor stored queries.
+     * Which reviews are merged when they are opened: those with new nodes and the relationships
+     * among them, and with what the rule allows besides. They must also pass all checks, have no
+     * conflict, and change neither schema nor stored queries. An existing node never gains a label.
      *
      * @param rows the maximum number of changed rows in a review
-     * @param deletions the maximum number of deleted rows in a review. Default: 0.
+     * @param deletions the maximum number of deleted rows in a review, with those that lose a
+     *     label, a key or a unique value, or are deleted and created again. Default: 0.
      * @param rowsPerHour of all reviews that the rule merges. Default: 100 times {@code rows}.
      * @param deletionsPerHour default: 100 times {@code deletions}
      * @param labels all that a changed node may have before and after, and the relationship types.
      *     Default: any.
+     * @param updates by label or relationship type, the properties of existing rows that may
+     *     change. Default: none.
+     * @param attach the types of new relationships that may begin or end at an existing node.
+     *     Default: none, but for the {@code ABOUT} of a new fact in a memory.
      */
     public record MergeRule(
             @Constraint(min = 1, max = 10_000) int rows,
             @Constraint(min = 0, max = 10_000) Optional<Integer> deletions,
             @Constraint(min = 1, max = 100_000_000) Optional<Integer> rowsPerHour,
             @Constraint(min = 0, max = 100_000_000) Optional<Integer> deletionsPerHour,
-            @Constraint(min = 1, max = 100) Optional<List<String>> labels) {}
+            @Constraint(min = 1, max = 100) Optional<List<String>> labels,
+            Optional<Map<String, List<String>>> updates,
+            @Constraint(max = 100) Optional<List<String>> attach) {
+
+        /** What it allows of existing rows, as in {@code updates Person.name; attaches KNOWS}. */
+        public String allowances() {
+            List<String> properties =
+                    updates.orElse(Map.of()).entrySet().stream()
+                            .flatMap(of ->
+                                    of.getValue().stream().map(name -> of.getKey() + "." + name))
+                            .toList();
+            return "updates %s; attaches %s"
+                    .formatted(listed(properties), listed(attach.orElse(List.of())));
+        }
+
+        private static String listed(List<String> names) {
+            return names.isEmpty() ? "nothing" : String.join(", ", names);
+        }
+    }
 
     /**
      * When a branch is deleted.

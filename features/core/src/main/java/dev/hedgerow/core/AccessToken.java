@@ -110,10 +110,10 @@ public record AccessToken(
     Grant grant() {
         var privileges = EnumSet.copyOf(right.privileges());
         scope.queries().ifPresent(_ -> privileges.add(Privilege.RUN));
-        if (owner.isPresent()) {
+        if (owner.isPresent() || scope.branches().isPresent()) {
             privileges.remove(Privilege.APPROVE);
         }
-        if (kind() == Principal.Kind.AGENT) {
+        if (kind() == Principal.Kind.AGENT || scope.branches().isPresent()) {
             privileges.remove(Privilege.RELEASE);
         }
         return new Grant(

@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -146,6 +147,25 @@ public final class Authorizer {
      */
     public void check(Principal principal, Privilege needed, String what) {
         require(principal, grant -> grant.has(needed), new Refusal(needed, what, "", ""));
+    }
+
+    /** Refuses a {@linkplain RestrictedTokens restricted token} a route that is not on its list. */
+    public void checkListed(Principal principal, Endpoint<?, ?> endpoint, String what) {
+        if (RestrictedTokens.includes(principal) && !RestrictedTokens.allows(endpoint)) {
+            throw unlisted(principal, what);
+        }
+    }
+
+    /** The same for a command or procedure of Cypher. */
+    void checkListed(Principal principal, String call) {
+        if (RestrictedTokens.includes(principal) && !RestrictedTokens.allows(call)) {
+            throw unlisted(principal, "use " + call);
+        }
+    }
+
+    private HedgerowException unlisted(Principal principal, String what) {
+        return refuse(
+                principal, what, "", new Refusal(Privilege.READ, what, "", "").unlisted(principal));
     }
 
     /** Refuses a token that only reads, before the object is known that tells the privilege. */
@@ -322,7 +342,7 @@ public final class Authorizer {
      * A graph for a change of a branch.
      *
      * @throws HedgerowException as {@link #graph(Principal, Privilege, String, String)}; FORBIDDEN
-     *     for a branch outside the caller's grants, or a private one of another actor
+     *     for a branch outside the caller's grants, or one that belongs to another actor
      */
     public Graph branch(
             Principal principal, Privilege needed, String what, String nameOrId, String branch) {
@@ -399,9 +419,13 @@ public final class Authorizer {
 
     private static boolean belongsToAnother(
             Principal principal, CatalogEntry graph, Branch branch) {
-        return branch.rules().isPrivate()
-                && !branch.actor().equals(principal.actor())
-                && keepsPrivate(principal, graph);
+        if (branch.rules().isPrivate()) {
+            return !branch.actor().equals(principal.actor()) && keepsPrivate(principal, graph);
+        }
+        // A prefix is shared by many tokens, so only the whole name gives one a person's branch.
+        return RestrictedTokens.includes(principal)
+                && !branch.owner().equals(Principal.person(principal.actor()))
+                && !principal.ofToken().orElseThrow().namesBranch(branch.name());
     }
 
     /**

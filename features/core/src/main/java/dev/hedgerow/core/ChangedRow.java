@@ -134,6 +134,31 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                 > 1;
     }
 
+    /**
+     * Whether an update makes the row another one for whoever finds it by a key or a unique value:
+     * such a value changes, or the row was deleted and created again.
+     */
+    public boolean losesIdentity() {
+        State old = before.orElseThrow();
+        EntityType type = types().getFirst();
+        Stream<String> unique =
+                isOpen()
+                        ? OpenRow.constraints(type).stream()
+                                .filter(rule ->
+                                        rule.kind().isUnique()
+                                                && old.labels().contains(rule.label()))
+                                .flatMap(rule -> rule.properties().stream())
+                        : type.shape().uniques().stream()
+                                .flatMap(each -> each.properties().stream())
+                                .map(number -> type.shape().property(number).name());
+        return isReplaced()
+                || differing().isEmpty()
+                || !last().unique().containsAll(old.unique())
+                || Stream.concat(old.unique().stream(), unique)
+                        .anyMatch(
+                                name -> value(before, name) != null && differing().contains(name));
+    }
+
     State last() {
         return after.or(() -> before).orElseThrow();
     }

@@ -100,6 +100,7 @@ public final class CypherResource {
             QueryRequest query,
             boolean isReadOnly,
             boolean isStored,
+            boolean staysOnBranch,
             Optional<String> message,
             boolean waitsForVectors) {}
 
@@ -129,6 +130,7 @@ public final class CypherResource {
                         query,
                         isReadOnly,
                         false,
+                        body.stayOnBranch().orElse(false),
                         body.message(),
                         body.waitForVectors().orElse(false)));
     }
@@ -176,7 +178,9 @@ public final class CypherResource {
         var settings =
                 Settings.of(
                         new CheckedTransaction.OfRequest(
-                                runner.own(call.key()), !execution.isStored()),
+                                runner.own(call.key()),
+                                !execution.isStored(),
+                                execution.staysOnBranch()),
                         execution.isReadOnly(),
                         execution.message());
         Function<CommitTimestamp, QueryViews> views =
@@ -223,7 +227,7 @@ public final class CypherResource {
             Optional<String> key) {
         var settings =
                 Settings.of(
-                        new CheckedTransaction.OfRequest(principal.own(key), true),
+                        new CheckedTransaction.OfRequest(principal.own(key), true, false),
                         message.isEmpty(),
                         message);
         try (var transaction =

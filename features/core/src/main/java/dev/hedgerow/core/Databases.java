@@ -354,6 +354,11 @@ public final class Databases {
         }
 
         @Override
+        public void checkCall(String name) {
+            authorizer.checkListed(principal, name);
+        }
+
+        @Override
         public void confirmCommit(Transaction tx, Graph graph, String branch) {
             authorizer.guard(principal, graph, branch).check(tx);
         }

@@ -49,6 +49,11 @@ public record Grant(
         return matches(branches, branch);
     }
 
+    /** Whether it has the whole name of a branch, and not only its beginning. */
+    boolean namesBranch(String branch) {
+        return branches.contains(branch) || branches.contains(branch + "*");
+    }
+
     private static boolean matches(List<String> patterns, String name) {
         for (String pattern : patterns) {
             if (GraphPattern.matches(pattern, name)) {

@@ -78,6 +78,22 @@ public final class GraphSettings implements GraphPart {
                 .map(row -> row.tuple().string(0));
     }
 
+    /** The standing branch of an agent that has a name, or that name with a hyphen and a suffix. */
+    public static Optional<String> standingOf(
+            Reader reader, GraphId graph, String name, String agent) {
+        // The names of branches have no character that sorts after a tilde.
+        KeyRange named =
+                new KeyRange(
+                        SERVICE.key(STANDING, graph.value(), name),
+                        SERVICE.key(STANDING, graph.value(), name + "-~"));
+        for (Reader.Entry row : reader.stream(named)) {
+            if (row.tuple().string(0).equals(agent)) {
+                return Optional.of(row.key().tuple().string(2));
+            }
+        }
+        return Optional.empty();
+    }
+
     public static void putStanding(Transaction tx, GraphId graph, String branch, String agent) {
         tx.put(SERVICE.key(STANDING, graph.value(), branch), Tuple.of(agent));
     }

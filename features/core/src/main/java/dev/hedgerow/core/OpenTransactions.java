@@ -73,8 +73,12 @@ public final class OpenTransactions {
                         .filter(each -> question.cancelled().map(each.id()::equals).orElse(true))
                         .filter(each ->
                                 each.owner().equals(principal.account())
-                                        || authorizer.allows(
-                                                principal, Privilege.ADMINISTER, each.graph()))
+                                        || (authorizer.allows(
+                                                        principal,
+                                                        Privilege.ADMINISTER,
+                                                        each.graph())
+                                                && (question.cancelled().isEmpty()
+                                                        || !RestrictedTokens.includes(principal))))
                         .filter(each -> authorizer.includes(principal, each.graph()))
                         .toList();
         if (question.cancelled().isPresent()) {

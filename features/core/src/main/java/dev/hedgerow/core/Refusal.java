@@ -40,6 +40,11 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
         }
         Grant grant = token.get();
         String begin = "The token of %s may not %s: ".formatted(principal.actor(), what);
+        if (!grant.has(needed)
+                && !grant.hasAllBranches()
+                && grant.level().compareTo(AccessLevel.of(needed)) >= 0) {
+            return unlisted(principal);
+        }
         if (!grant.has(needed)) {
             String right = ResponseFormats.word(AccessLevel.of(needed));
             return of(
@@ -79,6 +84,19 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                             "branch",
                             branch);
         };
+    }
+
+    /** For what no restricted token may do. */
+    HedgerowException unlisted(Principal principal) {
+        return of(
+                principal,
+                "The token of %s may not %s: it is restricted to %s, so it only reads, changes its own branches and proposes them. Use a token for all branches"
+                        .formatted(
+                                principal.actor(),
+                                what,
+                                principal.ofToken().orElseThrow().restriction()),
+                "needs",
+                "a token for all branches");
     }
 
     private String advice(Principal user) {

@@ -50,7 +50,7 @@ public record TagResource(Authorizer authorizer, IdempotentExecutor once) {
                 call.key());
     }
 
-    /** Tags a view. A token with a branch prefix can use only names with this prefix. */
+    /** Tags a view. The grant must cover its name like that of a branch. */
     public History.Tag create(
             Principal principal,
             String graph,

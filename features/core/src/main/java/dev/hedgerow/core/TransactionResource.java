@@ -92,7 +92,7 @@ final class TransactionResource {
                                 core.cluster().map(each -> each.self().value()).orElse(""))
                         .toString();
         String key = key(call, graph, id);
-        var ofRequest = new CheckedTransaction.OfRequest(Optional.of(key), false);
+        var ofRequest = new CheckedTransaction.OfRequest(Optional.of(key), false, false);
         leased.begin(
                 key,
                 new LeasedTransactions.Owner(call.principal().tenant(), call.principal().account()),

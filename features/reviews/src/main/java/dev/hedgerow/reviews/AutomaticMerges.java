@@ -1,16 +1,12 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.Turns;
-import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeOutcome;
-import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
@@ -23,10 +19,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Stream;
 
 /**
  * Merges a review that stays within the rule of its target branch. The checks run on the head into
@@ -51,7 +45,7 @@ public final class AutomaticMerges {
     }
 
     /** The review needs a person. */
-    private static final class Declined extends RuntimeException {
+    static final class Declined extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         Declined(String reason) {
@@ -60,7 +54,7 @@ public final class AutomaticMerges {
     }
 
     @SuppressWarnings("AnnotateFormatMethod")
-    private static void require(boolean holds, String otherwise, Object... values) {
+    static void require(boolean holds, String otherwise, Object... values) {
         if (!holds) {
             throw new Declined(String.format(Locale.ROOT, otherwise, values));
         }
@@ -117,7 +111,7 @@ public final class AutomaticMerges {
         var _ =
                 reviews.effects()
                         .of(author, graph, review.id(), review.merge(Map.of()))
-                        .map(effect -> judged(graph, review, rule, effect));
+                        .map(effect -> judged(author, graph, review, rule, effect));
         return turns.take(
                 List.of(graph.id(), review.into()), () -> merge(author, graph, review, rule));
     }
@@ -152,14 +146,7 @@ public final class AutomaticMerges {
                         new MergeResource.Gate(
                                 review,
                                 "",
-                                "",
-                                effect -> {
-                                    amount.set(judged(graph, review, rule, effect));
-                                    rule.labels()
-                                            .ifPresent(allowed ->
-                                                    requireLabels(
-                                                            author, graph, plain, effect, allowed));
-                                }),
+                                effect -> amount.set(judged(author, graph, review, rule, effect))),
                         _ -> {});
         return outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate
                 ? Optional.empty()
@@ -202,14 +189,16 @@ public final class AutomaticMerges {
         return review;
     }
 
-    private static Amount judged(Graph graph, StoredReview review, Rule rule, Effect effect) {
+    private Amount judged(
+            Principal author, Graph graph, StoredReview review, Rule rule, Effect effect) {
         Map<String, Counts.OfType> types = effect.counts().byType();
         require(
                 effect.from().equals(review.commit()),
                 "The branch has got another commit: open it again");
         // the target would count them as merged, also if this branch has undone them
+        MergeRequest merge = review.merge(Map.of());
         require(
-                !graph.bringsOtherBranches(review.into(), review.from()),
+                graph.thirdBranches(merge, _ -> false).isEmpty(),
                 "It brings commits of another branch");
         require(effect.conflicts() == 0, "It has conflicts");
         require(effect.violations().isEmpty(), "It breaks a constraint");
@@ -230,12 +219,20 @@ public final class AutomaticMerges {
                         .mapToLong(each -> each.inserted() + each.updated() + each.deleted())
                         .sum();
         // a row can retire one id or record a join in two, which are not counted again
-        var amount =
-                new Amount(
-                        Math.max(rows, (effect.counts().total() - rows) / 2),
-                        types.values().stream().mapToLong(Counts.OfType::deleted).sum());
+        long all = Math.max(rows, (effect.counts().total() - rows) / 2);
         // its merge would still move the merge base, and costs nothing of the rule's limits
         require(rows > 0, "It changes nothing");
+        // The rows are read only if they are few.
+        requireWithin(new Amount(all, 0), rule.perReview(), "by it");
+        var amount =
+                new Amount(
+                        all,
+                        core.engine()
+                                .charged(
+                                        author.account(),
+                                        () ->
+                                                AllowedChanges.deletions(
+                                                        graph, merge, effect, rule)));
         requireWithin(amount, rule.perReview(), "by it");
         return amount;
     }
@@ -253,41 +250,6 @@ public final class AutomaticMerges {
                 subject,
                 amount.deletions(),
                 limit.deletions());
-    }
-
-    private void requireLabels(
-            Principal author,
-            Graph graph,
-            MergeRequest merge,
-            Effect effect,
-            List<String> allowed) {
-        var others = new TreeSet<String>();
-        var labels =
-                MergePreview.Page.visiting((_, change, _) -> {
-                    if (others.isEmpty() && RowViews.isShown(change)) {
-                        ChangedRow row = ChangedRow.of(change);
-                        Stream.concat(row.before().stream(), row.after().stream())
-                                .map(ChangedRow.State::labels)
-                                .flatMap(all -> all.isEmpty() ? Stream.of("") : all.stream())
-                                .filter(label -> !allowed.contains(label))
-                                .forEach(others::add);
-                    }
-                });
-        MergePreview preview =
-                core.engine()
-                        .charged(
-                                author.account(),
-                                () -> graph.previewMerge(merge, labels, effect.into()));
-        require(preview.from().equals(effect.from()), "Its labels could not be read");
-        if (!others.isEmpty()) {
-            String label = others.getFirst();
-            throw new Declined(
-                    "It changes %s, which the rule does not allow"
-                            .formatted(
-                                    label.isEmpty()
-                                            ? "a node without a label"
-                                            : ValueTexts.escaped(label)));
-        }
     }
 
     /** The reviews that rules have merged on this node. */

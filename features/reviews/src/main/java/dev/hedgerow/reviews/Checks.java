@@ -9,8 +9,10 @@ import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Comparison;
@@ -29,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +56,7 @@ public final class Checks {
      * @param failed the names of those that have not passed
      * @param notRun why some of these have no result, by name
      * @param isTransient whether another run on the same commits can differ: vectors are still
-     *     computed, memory was short, or a check reads further versions
+     *     computed, memory was short, a check reads further versions, or it runs only for its owner
      */
     public record Result(List<String> failed, Map<String, String> notRun, boolean isTransient) {
         public static final Result PASSED = new Result(List.of(), Map.of(), false);
@@ -91,9 +95,17 @@ public final class Checks {
         return all.stream().filter(query -> query.kind() == Kind.CHECK).toList();
     }
 
-    /** Runs the checks among some queries on the second version. The first is their base. */
+    /**
+     * Runs the checks among some queries on the second version. The first is their base.
+     *
+     * @param branch that has the queries
+     */
     public Result run(
-            Principal principal, Graph graph, Comparison.Versions versions, List<SavedQuery> all) {
+            Principal principal,
+            Graph graph,
+            String branch,
+            Comparison.Versions versions,
+            List<SavedQuery> all) {
         var failed = new ArrayList<String>();
         var notRun = new LinkedHashMap<String, String>();
         Set<String> incomplete = incompleteVectors(versions.to());
@@ -105,9 +117,17 @@ public final class Checks {
                         isTransient.compareAndSet(false, !isOnlyBase);
                     }
                 };
+        Branch of = graph.branch(branch);
+        Predicate<SavedQuery> mayRun = mayRun(principal, graph, of);
         for (SavedQuery check : checks(all)) {
             try {
-                if (mentions(check, incomplete)) {
+                if (!mayRun.test(check)) {
+                    isTransient.set(true);
+                    notRun.put(
+                            check.name(),
+                            "It is a check of %s on %s, and runs at the expense of nobody else"
+                                    .formatted(of.owner(), branch));
+                } else if (mentions(check, incomplete)) {
                     isTransient.set(true);
                     notRun.put(
                             check.name(), "It reads vectors that are not computed yet: try again");
@@ -133,6 +153,22 @@ public final class Checks {
             failed.add(check.name());
         }
         return new Result(failed, notRun, isTransient.get());
+    }
+
+    /** Of the checks on an agent's branch, others run only those that main has too. */
+    private static Predicate<SavedQuery> mayRun(Principal principal, Graph graph, Branch branch) {
+        if (!branch.rules().isPrivate()
+                || branch.rules().isProtected()
+                || branch.actor().equals(principal.actor())) {
+            return _ -> true;
+        }
+        Function<SavedQuery, List<Object>> work =
+                check -> List.of(check.language(), check.text(), check.parameters(), check.name());
+        Set<List<Object>> accepted =
+                checks(GraphQueries.all(graph, ViewAddress.MAIN, graph.head(Branch.MAIN))).stream()
+                        .map(work)
+                        .collect(Collectors.toSet());
+        return check -> accepted.contains(work.apply(check));
     }
 
     /** The properties whose vectors are still being computed, and their indexes. */

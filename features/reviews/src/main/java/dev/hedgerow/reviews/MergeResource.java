@@ -69,6 +69,7 @@ final class MergeResource {
     private final MergeTurns turns;
 
     private final ReviewAudit audit;
+    private final ForeignCommits foreign;
 
     MergeResource(Core core, ReviewResource reviews, Checks checks) {
         this.core = core;
@@ -77,6 +78,7 @@ final class MergeResource {
         this.checks = checks;
         this.turns = new MergeTurns(core);
         this.audit = new ReviewAudit(core);
+        this.foreign = new ForeignCommits(core);
     }
 
     List<Route> routes() {
@@ -120,7 +122,8 @@ final class MergeResource {
                 pick.policy(),
                 Optional.empty(),
                 pick.ifHead(),
-                pick.message());
+                pick.message(),
+                Optional.empty());
     }
 
     private Route previewPick(
@@ -228,6 +231,7 @@ final class MergeResource {
     private Reply merge(Call call, String graph, Source source, Merge body) {
         String into = Parameters.branch(body.into());
         Principal principal = call.principal();
+        String reason = Checks.reason(body.reason());
         var request =
                 new MergeRequest(
                         source,
@@ -236,7 +240,7 @@ final class MergeResource {
                         resolutions(principal, graph, source, body, into),
                         body.policy().flatMap(MergeResource::policy),
                         heads(body.ifFrom(), body.ifHead()),
-                        body.message().orElse(""),
+                        withReason(body.message().orElse(""), reason),
                         principal.actor(),
                         core.once().commitKey(principal, call.key()));
         return Progress.written(
@@ -247,7 +251,7 @@ final class MergeResource {
                                 source.verb(),
                                 graph,
                                 into,
-                                () -> merge(principal, graph, request, progress)));
+                                () -> merge(principal, graph, request, reason, progress)));
     }
 
     private static Optional<MergeRequest.Resolution> policy(String word) {
@@ -325,35 +329,44 @@ final class MergeResource {
      * Merges a branch. If a review asks for this merge, it must have the effect that the review had
      * at first; its checks run, and it ends.
      *
+     * @param reason with which an administrator overrides checks and owners; may be empty
      * @param progress an exception from it ends a large merge, and nothing is written
      */
     private WriteResult merge(
-            Principal principal, String graph, MergeRequest merge, MergeRequest.Progress progress) {
+            Principal principal,
+            String graph,
+            MergeRequest merge,
+            String reason,
+            MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
         CommitGuard guard = authorizer.guard(principal, open, merge.into());
         MergeRequest request = merge.inCommit(guard.ofMerge());
         Optional<StoredReview> review = reviews.findOpen(open, merge.from(), merge.into());
         if (review.isEmpty()) {
             return ConflictViews.written(
-                    open, merge.into(), unreviewed(principal, open, merge, progress));
+                    open, merge.into(), unreviewed(principal, open, merge, reason, progress));
         }
-        String remedy = "merge the review %s with a reason".formatted(review.get().id());
+
         var seen = new MergeRules.Seen(merge.ifHeads().from(), Optional.empty(), Map.of());
         Consumer<Effect> rules =
                 effect ->
                         seen.require(
                                 reviews.effects(), principal, open, review.get(), request, effect);
-        var gate = new Gate(review.get(), "", remedy, rules);
+        var gate = new Gate(review.get(), reason, rules);
         return ConflictViews.written(
                 open,
                 request.into(),
-                replayed(principal, open, review.get(), request)
+                replayed(open, request)
                         .orElseGet(() -> checked(principal, open, request, gate, progress)));
     }
 
     /** Merges past every review, for a caller that {@link Authorizer#commit} has allowed. */
     MergeOutcome unreviewed(
-            Principal principal, Graph graph, MergeRequest merge, MergeRequest.Progress progress) {
+            Principal principal,
+            Graph graph,
+            MergeRequest merge,
+            String reason,
+            MergeRequest.Progress progress) {
         Optional<CommitTimestamp> head =
                 graph.findBranch(merge.from())
                         .filter(_ -> merge.source() == Source.BRANCH)
@@ -362,6 +375,7 @@ final class MergeResource {
         MergeRequest audited =
                 merge.inCommit(
                         guard.ofMerge()
+                                .andThen(foreign.ofDirect(principal, graph, merge, reason))
                                 .andThen(
                                         guard.unreviewed(
                                                 merge.source().verb(), "from " + merge.from())));
@@ -438,7 +452,7 @@ final class MergeResource {
                                 principal.actor(),
                                 key)
                         .part(review.part());
-        Optional<MergeOutcome> earlier = replayed(principal, open, review, merge);
+        Optional<MergeOutcome> earlier = replayed(open, merge);
         if (earlier.isPresent()) {
             return ConflictViews.written(open, merge.into(), earlier.get());
         }
@@ -452,7 +466,7 @@ final class MergeResource {
                     MergeRules.requireAllowed(principal, open, review, effect);
                     seen.require(reviews.effects(), principal, open, review, merge, effect);
                 };
-        var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
+        var gate = new Gate(review, Checks.reason(requested.reason()), rules);
 
         var approvals = new Approvals(core);
         Consumer<Transaction> approved =
@@ -467,31 +481,21 @@ final class MergeResource {
     }
 
     /** The merge that an earlier request with the same idempotency key has made. */
-    private Optional<MergeOutcome> replayed(
-            Principal principal, Graph graph, StoredReview review, MergeRequest request) {
+    private static Optional<MergeOutcome> replayed(Graph graph, MergeRequest request) {
         // A replay is answered before the condition is tested.
-        if (request.idempotencyKey().isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<MergeOutcome.Merged> earlier =
-                graph.merge(request.ifHeads(NEVER)) instanceof MergeOutcome.Merged merged
-                        ? Optional.of(merged)
-                        : Optional.empty();
-        // The node can have stopped between the merge and the end of the review.
-        earlier.filter(each -> each.commit().isAfter(review.commit()))
-                .ifPresent(each ->
-                        reviews.merged(principal, graph, review.id(), Optional.of(each.commit())));
-        return earlier.map(MergeOutcome.class::cast);
+        return request.idempotencyKey()
+                .map(_ -> graph.merge(request.ifHeads(NEVER)))
+                .filter(MergeOutcome.Merged.class::isInstance);
     }
 
     /**
      * What the merge of a review has to pass.
      *
-     * @param reason to merge although a check fails; may be empty
-     * @param remedy how to give one
+     * @param reason to merge although a check fails or other owners have commits in it; may be
+     *     empty
      * @param rules throws if the caller may not make a merge with this effect
      */
-    record Gate(StoredReview review, String reason, String remedy, Consumer<Effect> rules) {}
+    record Gate(StoredReview review, String reason, Consumer<Effect> rules) {}
 
     /** Merges what the checks have passed. If a branch gets a commit meanwhile, they run again. */
     MergeOutcome checked(
@@ -534,18 +538,26 @@ final class MergeResource {
                     effect.checks(),
                     gate.reason(),
                     "The result of the merge",
-                    gate.remedy());
+                    "give a reason");
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
-            MergeRequest audited =
-                    audit.merging(principal, graph, request.ifHeads(heads), review, effect);
-            MergeOutcome outcome =
-                    merge(
-                            principal,
-                            graph,
-                            StandingBranches.guarded(graph, review, audited),
-                            progress);
-            endReview(principal, graph, review, outcome);
+            MergeRequest ending =
+                    request.ifHeads(heads)
+                            .inCommit(
+                                    request.inCommit()
+                                            .andThen(
+                                                    foreign.ofReview(
+                                                            principal,
+                                                            graph,
+                                                            request,
+                                                            gate.reason()))
+                                            .andThen(tx ->
+                                                    reviews.merged(
+                                                            tx, principal, graph, review, effect)));
+            MergeOutcome outcome = merge(principal, graph, ending, progress);
+            if (outcome instanceof MergeOutcome.UpToDate) {
+                reviews.mergedWithoutCommit(principal, graph, review.id());
+            }
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
                 endBranch(graph, request, effect.from(), outcome);
                 return outcome;
@@ -585,18 +597,10 @@ final class MergeResource {
                         .message()
                         .filter(text -> !text.isBlank())
                         .orElseGet(() -> message(review));
-        String reason = Checks.reason(requested.reason());
-        return reason.isEmpty() ? message : message + "\n\nReason: " + reason;
+        return withReason(message, Checks.reason(requested.reason()));
     }
 
-    private void endReview(
-            Principal principal, Graph graph, StoredReview review, MergeOutcome outcome) {
-        switch (outcome) {
-            case MergeOutcome.Merged merged ->
-                    reviews.merged(principal, graph, review.id(), Optional.of(merged.commit()));
-            case MergeOutcome.UpToDate _ ->
-                    reviews.merged(principal, graph, review.id(), Optional.empty());
-            case MergeOutcome.Conflicts _, MergeOutcome.Rejected _, MergeOutcome.HeadMoved _ -> {}
-        }
+    private static String withReason(String message, String reason) {
+        return reason.isEmpty() ? message : (message + "\n\nReason: " + reason).strip();
     }
 }

@@ -217,6 +217,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
                         : checks.run(
                                 principal,
                                 graph,
+                                branch,
                                 queries.releases()
                                         .read(
                                                 graph,

@@ -1,15 +1,14 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -45,55 +44,22 @@ record ReviewAudit(Core core) {
         write(tx, principal, LEAVE_OUT, graph, id, "%d of the rows of %s".formatted(rows, head));
     }
 
-    /** The merge of a review, with its entries. */
-    MergeRequest merging(
-            Principal principal,
-            Graph graph,
-            MergeRequest request,
-            StoredReview review,
-            Effect effect) {
-        return request.inCommit(
-                request.inCommit()
-                        .andThen(tx -> {
-                            if (!effect.failedChecks().isEmpty()) {
-                                write(
-                                        tx,
-                                        principal,
-                                        "override checks",
-                                        graph,
-                                        review.id(),
-                                        String.join(", ", effect.failedChecks()));
-                            }
-                            write(
-                                    tx,
-                                    principal,
-                                    merge(principal),
-                                    graph,
-                                    review.id(),
-                                    effect.from());
-                        }));
-    }
-
-    /** Ends a review as merged. Without a commit, no other transaction has its entry. */
-    String ended(
+    /**
+     * @param overridden the checks that have failed
+     * @param result the merged commit
+     */
+    void merged(
             Transaction tx,
             Principal who,
-            Events events,
             Graph graph,
             String id,
-            StoredReview.End end) {
-        if (end.commit().isEmpty()
-                && ReviewStore.find(tx, graph.id(), id)
-                        .filter(each -> each.state().isOpen())
-                        .isPresent()) {
-            write(tx, who, merge(who), graph, id, "no commit");
+            List<String> overridden,
+            Object result) {
+        if (!overridden.isEmpty()) {
+            write(tx, who, "override checks", graph, id, String.join(", ", overridden));
         }
-        var _ = ReviewStore.merged(tx, events, graph, id, end);
-        return id;
-    }
-
-    private static String merge(Principal principal) {
-        return principal.kind() == Principal.Kind.NODE ? MERGE + " automatically" : MERGE;
+        String action = who.kind() == Principal.Kind.NODE ? MERGE + " automatically" : MERGE;
+        write(tx, who, action, graph, id, result);
     }
 
     /**

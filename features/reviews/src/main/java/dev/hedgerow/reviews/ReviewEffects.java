@@ -13,9 +13,7 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -28,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,9 +35,6 @@ import java.util.function.Supplier;
 final class ReviewEffects {
     /** For the result of a merge in memory, which takes longer than a query if it is large. */
     public static final Duration MERGE_TIMEOUT = Duration.ofMinutes(5);
-
-    /** A page of reviews has no further effects after this time. */
-    static final Duration LISTED = Duration.ofSeconds(1);
 
     private static final int KEPT_MAX = 1_000;
 
@@ -61,7 +55,6 @@ final class ReviewEffects {
 
     private final Queries queries;
     private final Checks checks;
-    private final Clock clock;
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<Key, Kept> kept =
@@ -71,9 +64,8 @@ final class ReviewEffects {
 
     /**
      * @param epoch changes with an erasure, which edits commits
-     * @param isSlow whether it took longer than a list may
      */
-    private record Kept(MergeRequest merge, long epoch, Effect effect, boolean isSlow) {
+    private record Kept(MergeRequest merge, long epoch, Effect effect) {
         boolean hasResolutionsOf(MergeRequest other) {
             return merge.resolutions().equals(other.resolutions())
                     && merge.otherwise().equals(other.otherwise())
@@ -88,8 +80,7 @@ final class ReviewEffects {
         }
     }
 
-    ReviewEffects(Queries queries, Checks checks, Clock clock) {
-        this.clock = clock;
+    ReviewEffects(Queries queries, Checks checks) {
         this.checks = checks;
         this.queries = queries;
     }
@@ -137,7 +128,7 @@ final class ReviewEffects {
             if (!isFresh && known.filter(each -> !each.checks().isTransient()).isPresent()) {
                 return known;
             }
-            Deadline quick = clock.deadline(LISTED);
+
             Effect effect;
             try {
                 effect = compute(principal, graph, merge, heads, known);
@@ -147,7 +138,7 @@ final class ReviewEffects {
                 }
                 effect = refused(heads.from(), heads.into(), e);
             }
-            kept.put(key, new Kept(merge, epoch, effect, quick.passed(clock)));
+            kept.put(key, new Kept(merge, epoch, effect));
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -166,20 +157,6 @@ final class ReviewEffects {
                 .flatMap(effect -> GraphViews.counts(effect.counts()).values().stream())
                 .mapToLong(each -> each.inserted() + each.updated() + each.deleted())
                 .sum();
-    }
-
-    /** Whether the effect was slow and must be computed again, which would stall a list. */
-    boolean isCostly(Graph graph, StoredReview review) {
-        Kept last = kept.getIfPresent(new Key(graph.id(), review.id()));
-        BiPredicate<String, CommitTimestamp> isAt =
-                (branch, commit) ->
-                        graph.findBranch(branch).isPresent() && graph.head(branch).equals(commit);
-        return last != null
-                && last.isSlow()
-                && !((review.isStanding()
-                                ? review.part().equals(last.merge().part())
-                                : isAt.test(review.from(), last.effect().from()))
-                        && isAt.test(review.into(), last.effect().into()));
     }
 
     private static boolean isRefusal(HedgerowException e) {
@@ -271,6 +248,7 @@ final class ReviewEffects {
                                 checks.run(
                                         principal,
                                         graph,
+                                        merge.into(),
                                         versions,
                                         saved(graph, merge, merged.into())));
                     });

@@ -33,11 +33,11 @@ import java.util.stream.StreamSupport;
  * 'left-out' graph review time  actor, time, reason, rows, lines, digest of the request, commit
  * 'not-automatic' graph review  why the rule has not merged it
  * 'held' graph branch           who has returned, trimmed or rejected a review of the branch
- * 'merge-rule' graph branch     rows, deletions, both per hour, labels or null, who has set it
+ * 'merge-rule' graph branch     rows, deletions, both per hour, labels or null, who has set it,
+ *                               (label, (property…))… to update, (type…) to attach
  * 'merge-usage' graph branch    (minute, rows, deletions)… of the last hour
  * 'merge-turn' graph branch     holder and end of the lease of {@link MergeTurns}
  * 'unread' graph branch time    review and kind of a decision that the agent has not been told
- * 'standing-merge' graph branch its last merged review, the commit of that, and the merge
  * </pre>
  */
 final class ReviewNotes {
@@ -50,18 +50,9 @@ final class ReviewNotes {
     private static final String USAGE = "merge-usage";
     private static final String TURN = "merge-turn";
     private static final String UNREAD = "unread";
-    private static final String STANDING_MERGE = "standing-merge";
+
     private static final List<String> KINDS =
-            List.of(
-                    LEFT_OUT,
-                    NOT_AUTOMATIC,
-                    HELD,
-                    RULE,
-                    USAGE,
-                    APPROVALS,
-                    TURN,
-                    UNREAD,
-                    STANDING_MERGE);
+            List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS, TURN, UNREAD);
     private static final int REASON = 2;
     private static final int LINES = 4;
     private static final String ERASED = "[erased]";
@@ -91,7 +82,7 @@ final class ReviewNotes {
 
                                                 case RULE -> rule(row.tuple());
                                                 case USAGE -> usage(row.tuple());
-                                                case STANDING_MERGE -> standingMerge(row.tuple());
+
                                                 default -> row.tuple().string(0);
                                             };
                                 }))
@@ -115,7 +106,7 @@ final class ReviewNotes {
     }
 
     static void branchDeleted(Transaction tx, GraphId graph, String branch) {
-        List.of(HELD, RULE, USAGE, TURN, STANDING_MERGE)
+        List.of(HELD, RULE, USAGE, TURN)
                 .forEach(kind -> tx.delete(SERVICE.key(kind, graph.value(), branch)));
         tx.stream(unread(graph, branch)).forEach(row -> tx.delete(row.key()));
     }
@@ -157,34 +148,6 @@ final class ReviewNotes {
                                                 unread.key().tuple().stamp(3)))
                                 .orElseThrow());
         return new Notice(kind, review, left.actor(), left.reason(), left.rows(), left.changes());
-    }
-
-    /**
-     * The last merge of a review of a standing branch.
-     *
-     * @param source the commit of the branch
-     */
-    record StandingMerge(String review, CommitTimestamp source, CommitTimestamp merge) {
-        boolean isOf(StoredReview other) {
-            return review.equals(other.id()) && source.equals(other.commit());
-        }
-    }
-
-    static Optional<StandingMerge> standingMerge(Reader reader, GraphId graph, String branch) {
-        return reader.get(SERVICE.key(STANDING_MERGE, graph.value(), branch))
-                .map(row -> standingMerge(row.tuple()));
-    }
-
-    private static StandingMerge standingMerge(Tuple row) {
-        return new StandingMerge(row.string(0), row.stamp(1), row.stamp(2));
-    }
-
-    /** Records that this transaction merges the review of a standing branch. */
-    static void putStandingMerge(Transaction tx, GraphId graph, StoredReview review) {
-        tx.putVersionstamped(
-                SERVICE,
-                Tuple.of(STANDING_MERGE, graph.value(), review.from()),
-                Tuple.of(review.id(), review.commit(), Tuple.COMMIT_STAMP));
     }
 
     /**
@@ -291,9 +254,17 @@ final class ReviewNotes {
     /**
      * A rule for automatic merges.
      *
+     * @param updates by label or relationship type, the properties that may change
+     * @param attach the types of relationships that may end at an existing node
      * @param actor who has set it
      */
-    record Rule(Amount perReview, Amount perHour, Optional<List<String>> labels, String actor) {}
+    record Rule(
+            Amount perReview,
+            Amount perHour,
+            Optional<List<String>> labels,
+            Map<String, List<String>> updates,
+            List<String> attach,
+            String actor) {}
 
     static Optional<Rule> rule(Reader reader, GraphId graph, String branch) {
         return reader.get(SERVICE.key(RULE, graph.value(), branch)).map(row -> rule(row.tuple()));
@@ -316,18 +287,35 @@ final class ReviewNotes {
                                 each.perHour().rows(),
                                 each.perHour().deletions(),
                                 each.labels().map(Tuple::ofAll).orElse(null),
-                                each.actor())));
+                                each.actor(),
+                                Tuple.ofAll(
+                                        each.updates().entrySet().stream()
+                                                .map(of ->
+                                                        Tuple.of(
+                                                                of.getKey(),
+                                                                Tuple.ofAll(of.getValue())))
+                                                .toList()),
+                                Tuple.ofAll(each.attach()))));
     }
 
+    /** An older row ends after the actor, and allows neither updates nor attachments. */
     private static Rule rule(Tuple row) {
+        var updates = new TreeMap<String, List<String>>();
+        Tuple byLabel = row.size() > 6 ? row.tuple(6) : Tuple.of();
+        for (int i = 0; i < byLabel.size(); i++) {
+            updates.put(byLabel.tuple(i).string(0), names(byLabel.tuple(i).tuple(1)));
+        }
         return new Rule(
                 new Amount(row.number(0), row.number(1)),
                 new Amount(row.number(2), row.number(3)),
-                row.isNull(4)
-                        ? Optional.empty()
-                        : Optional.of(
-                                row.tuple(4).elements().stream().map(String::valueOf).toList()),
+                row.isNull(4) ? Optional.empty() : Optional.of(names(row.tuple(4))),
+                updates,
+                row.size() > 7 ? names(row.tuple(7)) : List.of(),
                 row.string(5));
+    }
+
+    private static List<String> names(Tuple names) {
+        return names.elements().stream().map(String::valueOf).toList();
     }
 
     /**

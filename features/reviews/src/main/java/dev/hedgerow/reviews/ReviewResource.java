@@ -19,6 +19,7 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -30,7 +31,6 @@ import dev.hedgerow.reviews.StoredReview.Return;
 import dev.hedgerow.reviews.StoredReview.State;
 import dev.hedgerow.store.Transaction;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -69,7 +69,7 @@ public final class ReviewResource {
         this.once = core.once();
         this.events = events;
         this.ids = new Ids(core.environment());
-        this.effects = new ReviewEffects(core.queries(), checks, core.environment().clock());
+        this.effects = new ReviewEffects(core.queries(), checks);
     }
 
     /**
@@ -205,15 +205,11 @@ public final class ReviewResource {
                             request.page().after(),
                             request.page().limit());
         }
-        var clock = core.environment().clock();
-        var deadline = clock.deadline(ReviewEffects.LISTED);
-        var reviews = new ArrayList<Review>();
-        for (StoredReview review : found.reviews()) {
-            reviews.add(
-                    deadline.passed(clock) || effects.isCostly(open, review)
-                            ? view(open, review, Optional.empty(), false)
-                            : view(open, review, effect(call.principal(), open, review), false));
-        }
+        // An effect is the work of a merge and of checks, which whoever lists has not asked for.
+        List<Review> reviews =
+                found.reviews().stream()
+                        .map(review -> view(open, review, Optional.empty(), false))
+                        .toList();
         return new Review.Reviews(open.entry().name(), reviews, found.next());
     }
 
@@ -258,13 +254,15 @@ public final class ReviewResource {
             return Optional.empty();
         }
         Map<String, Decision> decisions = decisions(graph, review);
-        return ReviewEffects.available(
-                        () -> effects.of(principal, graph, review.id(), review.merge(decisions)))
+        MergeRequest merge = review.merge(decisions);
+        return ReviewEffects.available(() -> effects.of(principal, graph, review.id(), merge))
                 .map(each ->
                         ReviewViews.effect(
                                 each,
                                 ReviewStore.digest(decisions, each.changes()),
-                                MergeRules.objection(principal, graph, review, each)));
+                                MergeRules.objection(principal, graph, review, each),
+                                merge,
+                                each.isRefused() ? List.of() : ForeignCommits.of(graph, merge)));
     }
 
     /** Finds a review, or fails with NOT_FOUND. */
@@ -435,10 +433,38 @@ public final class ReviewResource {
         ReviewStore.put(tx, events, graph.id(), review);
     }
 
-    /** Ends a review after the merge of its branches, unless it has ended otherwise. */
-    void merged(Principal principal, Graph graph, String id, Optional<CommitTimestamp> commit) {
-        var end = new End(principal.actor(), now(), commit, "");
-        var _ = core.store().transact(tx -> audit.ended(tx, principal, events, graph, id, end));
+    /**
+     * Ends a review in the transaction that publishes its merge.
+     *
+     * @throws HedgerowException WRONG_STATE if it has ended; PRECONDITION_FAILED if a standing
+     *     branch's review covers other rows now
+     */
+    void merged(
+            Transaction tx, Principal principal, Graph graph, StoredReview review, Effect effect) {
+        StoredReview now =
+                review.isStanding()
+                        ? StandingBranches.requireSame(tx, graph, review)
+                        : ReviewStore.find(tx, graph.id(), review.id()).orElseThrow().requireOpen();
+        audit.merged(tx, principal, graph, review.id(), effect.failedChecks(), effect.from());
+        var end = new End(principal.actor(), now(), Optional.of(StoredReview.THIS_COMMIT), "");
+        ReviewStore.merged(tx, events, graph, now, end);
+    }
+
+    /** Ends a review whose target has all of it, unless it has ended otherwise. */
+    void mergedWithoutCommit(Principal principal, Graph graph, String id) {
+        var end = new End(principal.actor(), now(), Optional.empty(), "");
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            ReviewStore.find(tx, graph.id(), id)
+                                    .filter(review -> review.state().isOpen())
+                                    .ifPresent(review -> {
+                                        audit.merged(
+                                                tx, principal, graph, id, List.of(), "no commit");
+                                        ReviewStore.merged(tx, events, graph, review, end);
+                                    });
+                            return id;
+                        });
     }
 
     ReviewEffects effects() {

@@ -153,7 +153,7 @@ final class ReviewStore {
     private static void write(Transaction tx, GraphId graph, StoredReview review) {
         Optional<End> end = review.end();
         Optional<Return> back = review.returned();
-        boolean isStamped = review.commit().equals(StoredReview.THIS_COMMIT);
+        Optional<CommitTimestamp> merge = end.flatMap(End::commit);
         Tuple row =
                 Tuple.of(
                         review.from(),
@@ -161,11 +161,11 @@ final class ReviewStore {
                         review.message(),
                         review.author(),
                         review.created().toEpochMilli(),
-                        isStamped ? Tuple.COMMIT_STAMP : review.commit(),
+                        stamped(review.commit()),
                         review.state().name(),
                         end.map(End::actor).orElse(null),
                         end.map(each -> each.at().toEpochMilli()).orElse(null),
-                        end.flatMap(End::commit).orElse(null),
+                        merge.map(ReviewStore::stamped).orElse(null),
                         review.title(),
                         back.map(Return::actor).orElse(null),
                         back.map(each -> each.at().toEpochMilli()).orElse(null),
@@ -174,7 +174,8 @@ final class ReviewStore {
                         review.revised(),
                         review.intoCommit(),
                         review.part().map(ReviewStore::encode).orElse(null));
-        if (isStamped) {
+        if (review.commit().equals(StoredReview.THIS_COMMIT)
+                || merge.equals(Optional.of(StoredReview.THIS_COMMIT))) {
             tx.putVersionstamped(SERVICE, key(graph, review.id()).tuple(), row);
         } else {
             tx.put(key(graph, review.id()), row);
@@ -185,6 +186,10 @@ final class ReviewStore {
         } else {
             tx.delete(open);
         }
+    }
+
+    private static Object stamped(CommitTimestamp commit) {
+        return commit.equals(StoredReview.THIS_COMMIT) ? Tuple.COMMIT_STAMP : commit;
     }
 
     /**
@@ -232,20 +237,15 @@ final class ReviewStore {
         return review.id();
     }
 
-    /** Records the merge of a review. Returns false if it had ended. */
-    public static boolean merged(Transaction tx, Events events, Graph of, String id, End end) {
-        GraphId graph = of.id();
-        Optional<StoredReview> open = find(tx, graph, id).filter(review -> review.state().isOpen());
-        open.ifPresent(review -> {
-            put(tx, events, graph, review.ended(State.MERGED, end));
-            // a merge that the branch's own agent may make ends no hold
-            if (of.findBranch(tx, review.into())
-                    .filter(into -> into.rules().isProtected())
-                    .isPresent()) {
-                ReviewNotes.hold(tx, graph, review.from(), Optional.empty());
-            }
-        });
-        return open.isPresent();
+    /** Records the merge of a review that has not ended. */
+    static void merged(Transaction tx, Events events, Graph graph, StoredReview review, End end) {
+        put(tx, events, graph.id(), review.ended(State.MERGED, end));
+        // a merge that the branch's own agent may make ends no hold
+        if (graph.findBranch(tx, review.into())
+                .filter(into -> into.rules().isProtected())
+                .isPresent()) {
+            ReviewNotes.hold(tx, graph.id(), review.from(), Optional.empty());
+        }
     }
 
     static boolean hasOpenFrom(Reader reader, GraphId graph, String branch) {

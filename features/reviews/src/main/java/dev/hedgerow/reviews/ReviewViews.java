@@ -4,9 +4,11 @@ import dev.hedgerow.api.Review;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.reviews.StoredReview.End;
@@ -17,6 +19,8 @@ import java.util.Optional;
 
 /** Converts reviews and their conflicts to records of the API. */
 final class ReviewViews {
+    private static final int BRANCHES_MAX = 100;
+
     private ReviewViews() {}
 
     /**
@@ -68,8 +72,14 @@ final class ReviewViews {
     /**
      * @param decisions the digest of the decisions that the effect includes
      * @param objection why the protection of the target branch does not let the caller merge
+     * @param brought the other branches whose commits the merge brings
      */
-    static Review.Effect effect(Effect effect, String decisions, Optional<String> objection) {
+    static Review.Effect effect(
+            Effect effect,
+            String decisions,
+            Optional<String> objection,
+            MergeRequest merge,
+            List<Branch.Third> brought) {
         return new Review.Effect(
                 effect.from().toString(),
                 effect.into().toString(),
@@ -88,7 +98,13 @@ final class ReviewViews {
                                         ValueTexts.visible(step.description()),
                                         ValueTexts.visible(step.effect())))
                         .toList(),
-                effect.brokenQueries());
+                effect.brokenQueries(),
+                brought.stream()
+                        .map(each -> each.branch().name())
+                        .distinct()
+                        .limit(BRANCHES_MAX)
+                        .toList(),
+                ForeignCommits.obstacle(merge, brought));
     }
 
     /**

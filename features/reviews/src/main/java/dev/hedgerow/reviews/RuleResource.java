@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ final class RuleResource {
     private static final int ENTRIES_MAX = 1_000;
     private static final int NAME_MAX = 256;
     private static final int ROWS_MAX = 10_000;
-    private static final int LABELS_MAX = 100;
+    private static final int NAMES_MAX = 100;
 
     /** The default for the reviews of an hour. */
     private static final int PER_HOUR = 100;
@@ -71,7 +72,9 @@ final class RuleResource {
                                         Optional.of((int) rule.perReview().deletions()),
                                         Optional.of((int) rule.perHour().rows()),
                                         Optional.of((int) rule.perHour().deletions()),
-                                        rule.labels())));
+                                        rule.labels(),
+                                        Optional.of(rule.updates()),
+                                        Optional.of(rule.attach()))));
         return new GraphRules(
                 merges,
                 GraphSettings.lifetimes(reader, graph),
@@ -177,15 +180,39 @@ final class RuleResource {
                             .formatted(ROWS_MAX));
         }
         if (given.labels()
-                .filter(labels -> labels.isEmpty() || labels.size() > LABELS_MAX)
+                .filter(labels -> labels.isEmpty() || labels.size() > NAMES_MAX)
                 .isPresent()) {
-            throw Call.invalid("A rule has 1 to %d labels, or none for all".formatted(LABELS_MAX));
+            throw Call.invalid("A rule has 1 to %d labels, or none for all".formatted(NAMES_MAX));
         }
+        var updates = new TreeMap<String, List<String>>();
+        given.updates()
+                .orElse(Map.of())
+                .forEach((label, properties) -> updates.put(name(label), names(properties)));
+        List<String> attach = names(given.attach().orElse(List.of()));
+        if (attach.size() > NAMES_MAX
+                || updates.values().stream().anyMatch(List::isEmpty)
+                || updates.values().stream().mapToInt(List::size).sum() > NAMES_MAX) {
+            throw Call.invalid(
+                    "A rule names at most %d types to attach, and as many properties to update, with one or more for each label"
+                            .formatted(NAMES_MAX));
+        }
+        Optional<List<String>> labels = given.labels().map(RuleResource::names);
+        Stream.concat(updates.keySet().stream(), attach.stream())
+                .filter(name -> labels.filter(all -> !all.contains(name)).isPresent())
+                .findFirst()
+                .ifPresent(name -> {
+                    throw Call.invalid(
+                            "The rule allows changes of %s, which is not among its labels: add it there"
+                                    .formatted(name));
+                });
         return new Rule(
-                new Amount(rows, deletions),
-                perHour,
-                given.labels().map(labels -> labels.stream().map(RuleResource::name).toList()),
-                principal.actor());
+                new Amount(rows, deletions), perHour, labels, updates, attach, principal.actor());
+    }
+
+    private static List<String> names(@Nullable List<String> names) {
+        return names == null
+                ? List.of()
+                : names.stream().map(RuleResource::name).distinct().toList();
     }
 
     private static GraphRules requireFew(Reader tx, Graph graph) {
@@ -223,7 +250,7 @@ final class RuleResource {
                 .forEach((branch, rule) ->
                         texts.put(
                                 "merges into " + branch,
-                                "rows %d, deletions %d; in an hour rows %d, deletions %d; %s"
+                                "rows %d, deletions %d; in an hour rows %d, deletions %d; %s; %s"
                                         .formatted(
                                                 rule.rows(),
                                                 rule.deletions().orElseThrow(),
@@ -231,7 +258,8 @@ final class RuleResource {
                                                 rule.deletionsPerHour().orElseThrow(),
                                                 rule.labels()
                                                         .map(labels -> "labels " + labels)
-                                                        .orElse("any label"))));
+                                                        .orElse("any label"),
+                                                rule.allowances())));
         rules.lifetimes()
                 .forEach((prefix, lifetime) ->
                         texts.put(

@@ -199,8 +199,7 @@ final class StandingBranches implements MemoryReviews {
                 core.store()
                         .transact(tx -> {
                             if (ReviewStore.find(tx, graph.id(), review.id())
-                                            .equals(Optional.of(review))
-                                    && !isMerged(tx, graph, review)) {
+                                    .equals(Optional.of(review))) {
                                 ReviewStore.put(
                                         tx, events, graph.id(), review.ended(State.CLOSED, end));
                                 new ReviewAudit(core)
@@ -213,11 +212,6 @@ final class StandingBranches implements MemoryReviews {
                             }
                             return end;
                         });
-        // The node can have stopped between a merge and the end of its review.
-        read(now -> ReviewNotes.standingMerge(now, graph.id(), review.from()))
-                .filter(last -> last.isOf(review))
-                .ifPresent(last ->
-                        reviews.merged(principal, graph, review.id(), Optional.of(last.merge())));
     }
 
     @Override
@@ -253,23 +247,8 @@ final class StandingBranches implements MemoryReviews {
     }
 
     /**
-     * Lets the transaction of a merge check the review. The merge of an ordinary review checks the
-     * head of its branch instead, which every decision moves.
-     */
-    static MergeRequest guarded(Graph graph, StoredReview review, MergeRequest merge) {
-        return merge.part()
-                .map(_ ->
-                        merge.inCommit(
-                                merge.inCommit()
-                                        .andThen(tx -> {
-                                            var _ = requireSame(tx, graph, review);
-                                            ReviewNotes.putStandingMerge(tx, graph.id(), review);
-                                        })))
-                .orElse(merge);
-    }
-
-    /**
      * Reads a review in the transaction of a decision, so that decisions about it are serializable.
+     * For an ordinary review, the head of its branch does that.
      *
      * @throws HedgerowException WRONG_STATE if it has ended; PRECONDITION_FAILED if it covers other
      *     rows now
@@ -278,11 +257,7 @@ final class StandingBranches implements MemoryReviews {
         StoredReview now =
                 ReviewStore.find(tx, graph.id(), review.id()).orElseThrow().requireOpen();
         MergeRules.requireCommit(now, review.commit());
-        if (isMerged(tx, graph, review)) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "The review %s is not open: it was merged meanwhile".formatted(review.id()));
-        }
+
         if (!now.part().equals(review.part())) {
             throw HedgerowException.of(
                     Failure.PRECONDITION_FAILED,
@@ -290,12 +265,5 @@ final class StandingBranches implements MemoryReviews {
                             .formatted(review.id()));
         }
         return now;
-    }
-
-    /** A review ends in a transaction after that of its merge. */
-    private static boolean isMerged(Reader reader, Graph graph, StoredReview review) {
-        return ReviewNotes.standingMerge(reader, graph.id(), review.from())
-                .filter(last -> last.isOf(review))
-                .isPresent();
     }
 }

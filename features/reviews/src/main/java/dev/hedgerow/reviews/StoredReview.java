@@ -36,7 +36,10 @@ record StoredReview(
         Optional<MergeRequest.Part> part) {
     static final int TITLE_MAX = 200;
 
-    /** In place of {@code commit}: that of the transaction which stores the review. */
+    /**
+     * In place of {@code commit} or of the merge: the commit of the transaction which stores the
+     * review.
+     */
     static final CommitTimestamp THIS_COMMIT = CommitTimestamp.MAX;
 
     /** The state of a review. */

@@ -145,6 +145,7 @@ record TokenVersions(
                                                                 id(),
                                                                 request.into()),
                                                 request,
+                                                "",
                                                 progress)));
     }
 

@@ -380,6 +380,7 @@ final class Rebuild {
                         .run(
                                 principal,
                                 graph,
+                                Branch.MAIN,
                                 queries.versions(graph, at, at, CHECK_TIMEOUT),
                                 checks);
         // without a difference, readers have that state already

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Transaction;
@@ -26,6 +27,18 @@ public record Branch(
         Rules rules) {
     /** The default branch, which every graph has. */
     public static final String MAIN = "main";
+
+    /** The user or the name of the token that has created it (decision 0049). */
+    public String owner() {
+        return Actors.person(actor);
+    }
+
+    /**
+     * A branch, live or deleted, whose commits the merge of another one brings.
+     *
+     * @param holder a live branch that contains some of these commits; itself if it can be
+     */
+    public record Third(Branch branch, Optional<String> holder) {}
 
     /**
      * A permanent name for a commit. A tag can be read wherever a branch can, and keeps its commit

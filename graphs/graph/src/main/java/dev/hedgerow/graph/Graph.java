@@ -273,9 +273,16 @@ public final class Graph {
         return branches.anyProtected(reader);
     }
 
-    /** Whether {@code in} contains commits of a third branch that {@code of} does not contain. */
-    public boolean bringsOtherBranches(String in, String of) {
-        return MissingCommits.anyOfOthers(graphContext, in, of);
+    /**
+     * The branches besides its source on which commits were made that a merge would bring, in the
+     * order of their creation. A deleted branch that was merged only once counts as the branch that
+     * has merged it, unless that is a private one of another owner.
+     *
+     * @param isOfInterest selects the branches that get a {@linkplain Branch.Third#holder holder},
+     *     and those that can be one
+     */
+    public List<Branch.Third> thirdBranches(MergeRequest merge, Predicate<Branch> isOfInterest) {
+        return MissingCommits.thirdBranches(graphContext, merge, isOfInterest);
     }
 
     /** Whether a matching actor made a commit that {@code in} contains and {@code of} does not. */

@@ -65,19 +65,35 @@ public final class MergeCommands {
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT")
-                    Optional<String> message) {
+                    Optional<String> message,
+            @Option(
+                            names = "--reason",
+                            paramLabel = "TEXT",
+                            description =
+                                    "As an administrator: merge although it brings commits of another owner, or fails a check")
+                    Optional<String> reason) {
         GraphClient calls = session.node().graph(graphAddress.graph());
         if (preview) {
-            if (take.isPresent() || resolve != null || message.isPresent()) {
+            if (take.isPresent() || resolve != null || message.isPresent() || reason.isPresent()) {
                 throw UsageErrors.of(
-                        "--preview shows the conflicts unresolved, and makes no commit: leave out --take, --resolve and --message");
+                        "--preview shows the conflicts unresolved, and makes no commit: leave out --take, --resolve, --message and --reason");
             }
             return session.answer(calls.previewMerge(from, into), this::print);
         }
         List<History.Resolution> resolutions = resolve == null ? List.of() : parsed(resolve);
         try {
             WriteResult writeResult =
-                    merged(calls, new History.Merge(from, into, resolutions, take, message));
+                    merged(
+                            calls,
+                            new History.Merge(
+                                    from,
+                                    Optional.of(into),
+                                    Optional.of(resolutions),
+                                    take,
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    message,
+                                    reason));
             return session.answer(
                     writeResult,
                     w ->

@@ -189,6 +189,10 @@ record ReviewChangeList(Session session, String graph, String review) {
                                         review.id(),
                                         effect.fromCommit(),
                                         effect.decisions()));
+        if (effect.foreignCommits().isPresent()) {
+            return "%s. An administrator can merge anyway: %s --reason TEXT"
+                    .formatted(effect.foreignCommits().get(), merge);
+        }
         if (review.approvals().filter(all -> all.users().size() < all.needed()).isPresent()) {
             return "Approve it with: " + merge.replaceFirst("review merge", "review approve");
         }

@@ -200,6 +200,7 @@ public final class ReviewCommands implements PlainCommand.Group {
     }
 
     private void printChecks(Review.Effect effect) {
+        list("The merge brings commits of the branches: ", effect.otherBranches());
         list("The merge changes the checks: ", effect.changedChecks());
         list(
                 "The result fails the checks: ",

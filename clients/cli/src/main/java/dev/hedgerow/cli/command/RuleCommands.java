@@ -8,11 +8,13 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +51,7 @@ public final class RuleCommands implements PlainCommand.Group {
                         table.row(
                                 "merge",
                                 branch,
-                                "%d rows, %d deletions; in an hour %d and %d; %s"
+                                "%d rows, %d deletions; in an hour %d and %d; %s; %s"
                                         .formatted(
                                                 rule.rows(),
                                                 rule.deletions().orElseThrow(),
@@ -58,7 +60,8 @@ public final class RuleCommands implements PlainCommand.Group {
                                                 rule.labels()
                                                         .map(labels ->
                                                                 "only " + String.join(", ", labels))
-                                                        .orElse("any label"))));
+                                                        .orElse("any label"),
+                                                rule.allowances())));
         rules.lifetimes()
                 .forEach((prefix, lifetime) ->
                         table.row(
@@ -104,7 +107,7 @@ public final class RuleCommands implements PlainCommand.Group {
     @Command(
             name = "merge",
             description =
-                    "Merge small reviews into a protected branch without a person, if all checks pass")
+                    "Merge reviews of new nodes into a protected branch without a person, if all checks pass")
     int merge(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "BRANCH") String branch,
@@ -134,21 +137,55 @@ public final class RuleCommands implements PlainCommand.Group {
                             description =
                                     "A label or relationship type that may change; default: any")
                     @Nullable List<String> labels,
+            @Option(
+                            names = "--update",
+                            paramLabel = "LABEL.PROPERTY",
+                            description =
+                                    "A property of existing nodes or relationships that may change; default: none")
+                    @Nullable List<String> updates,
+            @Option(
+                            names = "--attach",
+                            paramLabel = "TYPE",
+                            description =
+                                    "A type of relationships that may end at existing nodes; default: none")
+                    @Nullable List<String> attach,
             @Option(names = "--off", description = "Remove the rule") boolean off) {
         Optional<List<String>> allowed = Optional.ofNullable(labels);
+        var properties = Optional.ofNullable(updates).map(RuleCommands::byLabel);
+        Optional<List<String>> types = Optional.ofNullable(attach);
         if (off
-                && Stream.of(deletions, rowsPerHour, deletionsPerHour, allowed)
+                && Stream.of(deletions, rowsPerHour, deletionsPerHour, allowed, properties, types)
                         .anyMatch(Optional::isPresent)) {
             throw UsageErrors.of("--off takes no limits");
         }
         var rule =
                 rows.map(most ->
                         new Rules.MergeRule(
-                                most, deletions, rowsPerHour, deletionsPerHour, allowed));
+                                most,
+                                deletions,
+                                rowsPerHour,
+                                deletionsPerHour,
+                                allowed,
+                                properties,
+                                types));
         return change(
                 graphAddress,
                 new Rules.ChangeRules(
                         entry(branch, rule, off, "--rows"), Optional.empty(), Optional.empty()));
+    }
+
+    private static Map<String, List<String>> byLabel(List<String> updates) {
+        var properties = new TreeMap<String, List<String>>();
+        for (String each : updates) {
+            String[] parts = each.split("\\.", 2);
+            if (parts.length < 2) {
+                throw UsageErrors.of(
+                        "--update takes LABEL.PROPERTY, such as Person.email, not '%s'"
+                                .formatted(each));
+            }
+            properties.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
+        }
+        return properties;
     }
 
     @Command(

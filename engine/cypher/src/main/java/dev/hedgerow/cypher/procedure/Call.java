@@ -91,9 +91,11 @@ public final class Call {
         return procedure;
     }
 
-    /** What is around the graph. */
+    /** What is around the graph, if the caller may reach it with this procedure. */
     public Dbms dbms() {
-        return execution.context().statement().dbms();
+        Dbms dbms = execution.context().statement().dbms();
+        dbms.checkCall(procedure.name());
+        return dbms;
     }
 
     /** Runs work that waits for something else than the CPU. */

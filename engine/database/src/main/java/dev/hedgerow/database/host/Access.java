@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -35,6 +36,14 @@ public interface Access {
     void checkRead(Reader reader, GraphId graph);
 
     void checkCommit(GraphId graph, String branch);
+
+    /**
+     * The caller may use a command, or a procedure that reaches beyond the version of the graph
+     * that its statement reads and writes.
+     *
+     * @param name of the procedure, or {@link Command#title}
+     */
+    default void checkCall(String name) {}
 
     /** What can have changed since {@link #checkCommit}, in the transaction of the commit. */
     void confirmCommit(Transaction tx, Graph graph, String branch);

@@ -26,6 +26,11 @@ record Administration(
     }
 
     @Override
+    public void checkCall(String procedure) {
+        call.access().checkCall(procedure);
+    }
+
+    @Override
     public Catalog catalog() {
         return call.access().catalog();
     }
@@ -84,6 +89,11 @@ record Administration(
             @Override
             public String user() {
                 return Administration.this.user();
+            }
+
+            @Override
+            public void checkCall(String procedure) {
+                Administration.this.checkCall(procedure);
             }
 
             @Override

@@ -128,8 +128,10 @@ public final class CheckedTransaction implements AutoCloseable {
      * @param allowsCommands false for a stored query, whose author must not administer with the
      *     rights of whoever runs it, and for a transaction of several requests, whose key would not
      *     cover them
+     * @param staysOnBranch whether the commands and procedures for branches, databases and users
+     *     are rejected
      */
-    public record OfRequest(Optional<String> key, boolean allowsCommands) {}
+    public record OfRequest(Optional<String> key, boolean allowsCommands, boolean staysOnBranch) {}
 
     /**
      * A statement of a transaction.
@@ -274,7 +276,7 @@ public final class CheckedTransaction implements AutoCloseable {
      * outcome.
      */
     private QueryAnswer called(Command.Call procedure, QueryAnswer planned) {
-        requireCommands();
+        requireAllowed(procedure);
         if (hasStatement) {
             throw forbidden(ALONE);
         }
@@ -287,7 +289,7 @@ public final class CheckedTransaction implements AutoCloseable {
         return planned.with(List.copyOf(procedure.columns().keySet()), row);
     }
 
-    private void requireCommands() {
+    private void requireAllowed(Command command) {
         if (!settings.allowsCommands()) {
             // Of stored queries, only a row that was written past the checks of saving has such a
             // text.
@@ -299,13 +301,21 @@ public final class CheckedTransaction implements AutoCloseable {
                             Failure.INVALID_REQUEST,
                             "This transaction cannot change indexes, constraints, branches or databases. Run the statement as a query of its own.");
         }
+        if ((command instanceof Command.Call || command instanceof Command.OfDatabase)
+                && settings.request().filter(OfRequest::staysOnBranch).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "This request changes only the rows, indexes and constraints of its branch, so it cannot use %s. Use the route or tool for that, such as start_branch, merge or revert"
+                            .formatted(command.title()));
+        }
+        access.checkCall(command.title());
         // The body of a request can have been held back until its token has ended.
         check();
     }
 
     /** Returns whether the command changes anything. */
     private boolean begin(Command command) {
-        requireCommands();
+        requireAllowed(command);
         if (settings.isAutoCommit()) {
             return commands.execute(call(), command);
         }

@@ -13,6 +13,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
 import java.time.Duration;
@@ -36,6 +37,9 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
     private static final String PREFIX = "agent/";
     private static final int ACTOR_MAX = 40;
     private static final int HASH_BYTES = 4;
+
+    /** Where the last twelve digits of a UUID begin. */
+    private static final int RANDOM_FROM = 24;
 
     /**
      * The first search of a large memory builds its index, and the first use of a model loads it.
@@ -62,7 +66,17 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
                                 !name.equals(Branch.MAIN)
                                         && Permissions.mayWrite(principal, graph.entry(), name))
                         .findFirst();
-        return new MemoryBranch(core, principal, graph, own.orElse(Branch.MAIN), own.isPresent());
+        String name =
+                own.map(
+                                wanted -> {
+                                    try (var now = core.store().snapshot()) {
+                                        return GraphSettings.standingOf(
+                                                        now, graph.id(), wanted, principal.actor())
+                                                .orElse(wanted);
+                                    }
+                                })
+                        .orElse(Branch.MAIN);
+        return new MemoryBranch(core, principal, graph, name, own.isPresent());
     }
 
     /** The caller's name within its prefix, or the one branch that it may write. */
@@ -106,51 +120,93 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
     }
 
     /**
-     * Creates the standing branch and the indexes, if they are missing.
+     * Creates the standing branch and the indexes, if they are missing. Returns the memory, whose
+     * branch has another name if this one was taken.
      *
      * @throws HedgerowException FORBIDDEN
      */
-    void prepare() {
+    MemoryBranch prepare() {
         if (!isWritable) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The token of %s may write no branch of %s, so it can only recall: ask the user for one with a branch prefix"
                             .formatted(principal.actor(), graph.entry().name()));
         }
-        if (isStanding() && !exists()) {
-            create();
-        }
-        MemoryIndexes.missing(core, graph.schema(name))
+        MemoryBranch memory =
+                isStanding() && !exists()
+                        ? new MemoryBranch(core, principal, graph, create(), true)
+                        : this;
+        MemoryIndexes.missing(core, graph.schema(memory.name))
                 .forEach(command ->
-                        write(
+                        memory.write(
                                 command,
                                 Map.of(),
                                 "Declare the indexes of a memory",
                                 Optional.empty()));
+        return memory;
     }
 
-    private void create() {
+    /**
+     * Returns the name of the standing branch, which another conversation of the agent can have
+     * made first.
+     */
+    private String create() {
+        // Nobody can have taken a random name.
+        String made =
+                claims(name)
+                        ? name
+                        : name
+                                + "-"
+                                + new Ids(core.environment())
+                                        .uuid()
+                                        .toString()
+                                        .substring(RANDOM_FROM);
+        if (!made.equals(name)
+                && !(Permissions.mayWrite(principal, graph.entry(), made) && claims(made))) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may write only the branch %s, which somebody else has created: ask the user to delete it, or for a token with a branch prefix"
+                            .formatted(principal.actor(), name));
+        }
+        String standing =
+                core.store()
+                        .transact(tx ->
+                                GraphSettings.standingOf(tx, graph.id(), name, principal.actor())
+                                        .orElseGet(() -> {
+                                            // The read conflicts with a deletion, which would leave
+                                            // the mark to the next branch of this name.
+                                            if (graph.findBranch(tx, made)
+                                                    .filter(this::isOwn)
+                                                    .isEmpty()) {
+                                                throw HedgerowException.of(
+                                                        Failure.BRANCH_NOT_FOUND,
+                                                        "The branch %s was deleted meanwhile: try again"
+                                                                .formatted(made));
+                                            }
+                                            GraphSettings.putStanding(
+                                                    tx, graph.id(), made, principal.actor());
+                                            return made;
+                                        }));
+        if (!made.equals(standing) && !made.equals(name)) {
+            var _ = core.branches().delete(principal, graph.id().value(), made, Optional.empty());
+        }
+        return standing;
+    }
+
+    /** Creates a branch, and returns whether the caller has one of this name now. */
+    private boolean claims(String branch) {
         try {
-            core.branches().create(principal, graph.id().value(), name, ViewAddress.MAIN);
+            core.branches().create(principal, graph.id().value(), branch, ViewAddress.MAIN);
         } catch (HedgerowException e) {
             if (e.failure() != Failure.ALREADY_EXISTS) {
                 throw e;
             }
         }
-        var _ =
-                core.store()
-                        .transact(tx -> {
-                            String creator =
-                                    graph.findBranch(tx, name).map(Branch::actor).orElse("nobody");
-                            if (!creator.equals(principal.actor())) {
-                                throw HedgerowException.of(
-                                        Failure.FORBIDDEN,
-                                        "The memory of %s needs the branch %s, which %s has created: ask the user to delete it, or for a token with another name"
-                                                .formatted(principal.actor(), name, creator));
-                            }
-                            GraphSettings.putStanding(tx, graph.id(), name, creator);
-                            return name;
-                        });
+        return graph.findBranch(branch).filter(this::isOwn).isPresent();
+    }
+
+    private boolean isOwn(Branch branch) {
+        return branch.actor().equals(principal.actor());
     }
 
     QueryAnswer write(

@@ -13,14 +13,25 @@ import java.util.Optional;
  * The constraint and the indexes of a memory. A rule that a user has declared under another name
  * counts.
  */
-final class MemoryIndexes {
+public final class MemoryIndexes {
     private MemoryIndexes() {}
+
+    /**
+     * Whether a graph was prepared as a memory: it can search facts, and its entities are names.
+     */
+    public static boolean isMemory(Schema schema) {
+        return has(schema, Kind.FULLTEXT_INDEX, "Fact", "text") && hasUniqueNames(schema);
+    }
+
+    private static boolean hasUniqueNames(Schema schema) {
+        return has(schema, Kind.UNIQUENESS, "Entity", "name")
+                || has(schema, Kind.KEY, "Entity", "name");
+    }
 
     /** The commands that declare what a schema lacks. The vector index needs a model. */
     static List<String> missing(Core core, Schema schema) {
         var commands = new ArrayList<String>();
-        if (!has(schema, Kind.UNIQUENESS, "Entity", "name")
-                && !has(schema, Kind.KEY, "Entity", "name")) {
+        if (!hasUniqueNames(schema)) {
             commands.add(
                     "CREATE CONSTRAINT entity_name IF NOT EXISTS FOR (e:Entity) REQUIRE e.name IS UNIQUE");
         }

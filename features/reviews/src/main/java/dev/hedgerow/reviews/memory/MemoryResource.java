@@ -91,7 +91,7 @@ public record MemoryResource(Core core, MemoryReviews standing) {
                 core.authorizer()
                         .checkAllBranches(memory.principal(), PREPARE, memory.graph().entry())
                         .id();
-        memory.onMain().prepare();
+        var _ = memory.onMain().prepare();
         var _ =
                 core.store()
                         .transact(tx -> {
@@ -104,11 +104,10 @@ public record MemoryResource(Core core, MemoryReviews standing) {
     }
 
     private Memory.Written write(
-            Call call, MemoryBranch memory, MemoryWrites.Write write, Optional<Boolean> proposes) {
+            Call call, MemoryBranch found, MemoryWrites.Write write, Optional<Boolean> proposes) {
         // Main can bring the indexes, so it is merged first.
-        Optional<QueryRequest.Merged> unmerged =
-                memory.exists() ? follow(memory) : Optional.empty();
-        memory.prepare();
+        Optional<QueryRequest.Merged> unmerged = found.exists() ? follow(found) : Optional.empty();
+        MemoryBranch memory = found.prepare();
         MemoryWrites.Result result = write.run(memory, unmerged, call.key());
         Optional<Memory.Proposal> proposal = Optional.empty();
         var warnings = new ArrayList<String>();

@@ -243,6 +243,7 @@ public final class StoredQueryResource {
                         bound.withId(CypherResource.id(run.id())),
                         query.kind() != SavedQuery.Kind.MUTATION,
                         true,
+                        true,
                         run.message()
                                 .or(() ->
                                         Optional.of(

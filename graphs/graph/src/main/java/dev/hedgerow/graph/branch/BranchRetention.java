@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.branch;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -27,7 +28,9 @@ import java.util.TreeSet;
  * its commits also contains a later commit of the successor. It is dropped, and its predecessors
  * get its successor instead. With several successors it is <em>detached</em>: it loses its name and
  * keeps its rows, like Git's commits after their ref is deleted, until all but one of them are
- * dropped, or no named branch or tag has its commits. {@link DroppedBranches} frees the space.
+ * dropped, or no named branch or tag has its commits. It also stays detached while its only
+ * successor is a private branch of another owner, so that a merge can tell whose commits it brings.
+ * {@link DroppedBranches} frees the space.
  *
  * <p>The names of the protected timestamps are in the key space of the branch that needs them. A
  * fork of a head shares the merge bases of its ancestors, and gets its own protection only when one
@@ -39,7 +42,7 @@ public final class BranchRetention {
     /** The retained branches and tags that read the rows of this one. */
     public static List<BranchRecord> descendants(Transaction tx, GraphId graph, long number) {
         return number != BranchRecord.MAIN
-                        && numbers(tx, new BranchKeys(graph, number).successors()).stream()
+                        && successors(tx, graph, number).stream()
                                 .allMatch(each -> each == BranchRecord.MAIN)
                 ? List.of()
                 : RetainedBranches.readAll(tx, graph).values().stream()
@@ -101,12 +104,15 @@ public final class BranchRetention {
                 continue;
             }
             List<BranchRecord> successors =
-                    numbers(tx, new BranchKeys(graph, number).successors()).stream()
+                    successors(tx, graph, number).stream()
                             .flatMap(each -> retained.find(each).stream())
                             .toList();
             // a fork is a successor
             if (successors.size() <= 1
-                    && successors.stream().noneMatch(each -> each.descendsFrom(number))) {
+                    && successors.stream()
+                            .noneMatch(each ->
+                                    each.descendsFrom(number)
+                                            || isForeign(each.branch(), detached.get().branch()))) {
                 retained.dropped(number);
                 open.addAll(drop(tx, graph, detached.get(), successors));
                 continue;
@@ -116,6 +122,16 @@ public final class BranchRetention {
                 open.addAll(drop(tx, graph, unreachable, List.of()));
             }
         }
+    }
+
+    /** An agent's branch must not make the commits of others its own by outliving theirs. */
+    private static boolean isForeign(Branch successor, Branch deleted) {
+        return successor.rules().isPrivate() && !successor.owner().equals(deleted.owner());
+    }
+
+    /** The numbers of the forks of a branch other than main, and of those that have merged it. */
+    public static List<Long> successors(Reader reader, GraphId graph, long number) {
+        return numbers(reader, new BranchKeys(graph, number).successors());
     }
 
     /**
@@ -133,9 +149,7 @@ public final class BranchRetention {
                 return List.of();
             }
             found.add(detached.get());
-            numbers(tx, new BranchKeys(graph, number).successors()).stream()
-                    .filter(seen::add)
-                    .forEach(open::add);
+            successors(tx, graph, number).stream().filter(seen::add).forEach(open::add);
         }
         return found;
     }

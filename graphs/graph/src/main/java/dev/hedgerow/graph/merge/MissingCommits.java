@@ -1,6 +1,10 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.branch.BranchRetention;
+import dev.hedgerow.graph.branch.RetainedBranches;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -8,9 +12,15 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -44,14 +54,86 @@ public final class MissingCommits {
                 > 0;
     }
 
-    /** Whether some of the commits were made on a third branch. */
-    public static boolean anyOfOthers(GraphContext graphContext, String in, String of) {
-        long own;
-        try (var now = graphContext.store().snapshot()) {
-            own = BranchRecord.readable(now, graphContext.id(), of).number();
+    /** See {@code Graph.thirdBranches}. */
+    public static List<Branch.Third> thirdBranches(
+            GraphContext graphContext, MergeRequest merge, Predicate<Branch> isOfInterest) {
+        GraphId graph = graphContext.id();
+        ViewAddress source =
+                merge.part()
+                        .<ViewAddress>map(
+                                part -> new ViewAddress.AtTimestamp(merge.from(), part.upTo()))
+                        .orElse(new ViewAddress.Head(merge.from()));
+        try (var theirs = BranchSnapshot.open(graphContext, source);
+                var ours = BranchSnapshot.open(graphContext, new ViewAddress.Head(merge.into()))) {
+            Reader now = ours.layers().layers().getFirst().reader();
+            VersionVector known = VersionVector.of(ours.layers());
+            Map<Long, CommitTimestamp> tips = VersionVector.of(theirs.layers()).beyond(known);
+            tips.remove(theirs.branch().number());
+            var retained = new RetainedBranches(now, graph, List.of(theirs.branch()));
+            var found = new ArrayList<Branch.Third>();
+            tips.forEach((number, tip) -> {
+                KeyRange log = between(new BranchKeys(graph, number), known.of(number), tip);
+                // A branch that contains any of these commits contains the first.
+                for (Reader.Entry first : now.scan(log, 1, Reader.Direction.ASCENDING)) {
+                    retained.find(number)
+                            .ifPresent(third ->
+                                    found.add(
+                                            new Branch.Third(
+                                                    third.branch(),
+                                                    holder(
+                                                            graphContext,
+                                                            now,
+                                                            third,
+                                                            first.stamp(),
+                                                            isOfInterest))));
+                }
+            });
+            return found;
         }
-        KeyRange log = new BranchKeys(graphContext.id(), own).log();
-        return count(graphContext, in, of, true, entry -> !log.contains(entry.key()), 1) > 0;
+    }
+
+    /**
+     * A live branch of interest that contains a commit of another one. Commits spread only to the
+     * successors of a branch, so the search does not read all branches.
+     */
+    private static Optional<String> holder(
+            GraphContext graphContext,
+            Reader now,
+            BranchRecord origin,
+            CommitTimestamp commit,
+            Predicate<Branch> isOfInterest) {
+        if (!isOfInterest.test(origin.branch())) {
+            return Optional.empty();
+        }
+        GraphId graph = graphContext.id();
+        var retained = new RetainedBranches(now, graph, List.of(origin));
+        var open = new ArrayDeque<>(List.of(origin));
+        var seen = new TreeSet<>(List.of(origin.number()));
+        while (!open.isEmpty()) {
+            BranchRecord next = open.pop();
+            if (isOfInterest.test(next.branch())
+                    && BranchRecord.find(now, graph, next.name())
+                            .filter(live -> live.number() == next.number())
+                            .isPresent()) {
+                try (var state = BranchSnapshot.open(graphContext, next, now.stamp())) {
+                    if (!commit.isAfter(VersionVector.of(state.layers()).of(origin.number()))) {
+                        return Optional.of(next.name());
+                    }
+                }
+            }
+            // Main has no record of its successors, and all branches are among them.
+            (next.number() == BranchRecord.MAIN
+                            ? RetainedBranches.readAll(now, graph).keySet()
+                            : BranchRetention.successors(now, graph, next.number()))
+                    .stream()
+                            .filter(seen::add)
+                            .forEach(each -> retained.find(each).ifPresent(open::add));
+        }
+        return Optional.empty();
+    }
+
+    private static KeyRange between(BranchKeys space, CommitTimestamp after, CommitTimestamp upTo) {
+        return space.log().after(space.commit(after)).before(space.commit(upTo.next()));
     }
 
     private static int count(
@@ -78,10 +160,7 @@ public final class MissingCommits {
                 CommitTimestamp last = known.of(branch.getKey());
                 if (count < max && branch.getValue().isAfter(last)) {
                     var space = new BranchKeys(graphContext.id(), branch.getKey());
-                    var log =
-                            space.log()
-                                    .after(space.commit(last))
-                                    .before(space.commit(branch.getValue().next()));
+                    KeyRange log = between(space, last, branch.getValue());
                     for (var entries = top.reader().stream(log).iterator();
                             count < max && entries.hasNext(); ) {
                         count += counts.test(entries.next()) ? 1 : 0;

@@ -165,7 +165,9 @@ final class ReviewTool {
                             "checksNotRun",
                             "changedChecks",
                             "schema",
-                            "brokenQueries");
+                            "brokenQueries",
+                            "otherBranches",
+                            "foreignCommits");
             told.values().removeIf(List.of(0, List.of(), Map.of())::contains);
             shown.put("effect", told);
         }

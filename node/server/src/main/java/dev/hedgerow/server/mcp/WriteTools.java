@@ -29,15 +29,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The tools that change branches. */
 final class WriteTools {
     private static final String CONFLICTS = "conflicts";
-
-    private static final Pattern BRANCH_PROCEDURE =
-            Pattern.compile("\\s*+(?i:CALL)\\s++hedgerow\\.(merge|revert|branch\\.create)\\b");
 
     private WriteTools() {}
 
@@ -168,12 +164,9 @@ final class WriteTools {
     }
 
     private static ToolAnswer writeCypher(ToolCall call) {
-        if (BRANCH_PROCEDURE.matcher(call.text("cypher")).lookingAt()) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "This tool returns no rows, so it cannot tell the outcome: use the tools start_branch, merge and revert");
-        }
-        Query.Builder query = Query.builder(call.text("cypher"));
+        // The client asks its user before the tools that change branches, and this one shows no
+        // rows.
+        Query.Builder query = Query.builder(call.text("cypher")).stayOnBranch(true);
         call.optional("branch").ifPresent(query::at);
         call.optional("message").ifPresent(query::message);
         Map<String, Object> result = ReadTools.run(call, query);
@@ -219,7 +212,8 @@ final class WriteTools {
                         call.optional("take"),
                         Optional.empty(),
                         Optional.empty(),
-                        call.optional("message"));
+                        call.optional("message"),
+                        Optional.empty());
         try {
             Map<String, Object> result =
                     call.send(MergeEndpoints.MERGE, new MergeInGraph(call.graph(), body));

@@ -153,6 +153,13 @@ public final class RestContext {
                 Permissions.checkUnlimited(caller);
                 core().authorizer().check(caller, right.level(), right.action());
             }
+            core().authorizer()
+                    .checkListed(
+                            caller,
+                            endpoint,
+                            route.changes() || right.level() == Privilege.ADMINISTER
+                                    ? right.action()
+                                    : "call " + endpoint);
             principal = Optional.of(caller);
         }
         Optional<Reply> forwarded = principal.flatMap(elsewhere);

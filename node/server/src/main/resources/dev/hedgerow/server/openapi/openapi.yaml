@@ -3579,6 +3579,7 @@ components:
         ifFrom: {type: string, description: "The merge is refused if `from` has another head, so that it has no commit that you did not see"}
         ifHead: {type: string, description: "The merge is refused if `into` has another head"}
         message: {type: string, maxLength: 4096}
+        reason: {type: string, maxLength: 1000, description: "Why an administrator merges although the branch brings commits of another owner, or a check of its review fails"}
       additionalProperties: false
     MergePreview:
       description: "The preview of a merge. With violations, the merge would be refused."
@@ -3606,18 +3607,20 @@ components:
         ifInto: {type: string, description: "The merge is refused if `into` has another head"}
         ifDecisions: {type: string, description: "The merge is refused if changes and decisions have another digest. Without it, the effect must be that from the opening of the review, and all decisions the caller's own."}
         message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
-        reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
+        reason: {type: string, maxLength: 1000, description: "Why an administrator merges although a check fails, approvals are missing, or the branch brings commits of another owner"}
       additionalProperties: false
     MergeRule:
-      description: "Which reviews are merged when they are opened. They must also pass all checks, have no conflict, and change neither schema nor stored queries."
+      description: "Which reviews are merged when they are opened: those with new nodes and the relationships among them, and with what the rule allows besides. They must also pass all checks, have no conflict, and change neither schema nor stored queries. An existing node never gains a label."
       type: object
       required: [rows]
       properties:
         rows: {type: integer, minimum: 1, maximum: 10000, description: "The maximum number of changed rows in a review"}
-        deletions: {type: integer, minimum: 0, maximum: 10000, description: "The maximum number of deleted rows in a review. Default: 0."}
+        deletions: {type: integer, minimum: 0, maximum: 10000, description: "The maximum number of deleted rows in a review, with those that lose a label, a key or a unique value, or are deleted and created again. Default: 0."}
         rowsPerHour: {type: integer, minimum: 1, maximum: 100000000, description: "Of all reviews that the rule merges. Default: 100 times `rows`."}
         deletionsPerHour: {type: integer, minimum: 0, maximum: 100000000, description: "Default: 100 times `deletions`"}
         labels: {type: array, items: {type: string}, minItems: 1, maxItems: 100, description: "All that a changed node may have before and after, and the relationship types. Default: any."}
+        updates: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "By label or relationship type, the properties of existing rows that may change. Default: none."}
+        attach: {type: array, items: {type: string}, maxItems: 100, description: "The types of new relationships that may begin or end at an existing node. Default: none, but for the `ABOUT` of a new fact in a memory."}
       additionalProperties: false
     MoveGraph:
       description: "A request to move a graph with its subgraphs."
@@ -4075,6 +4078,7 @@ components:
         merge: {type: string, description: "A branch. The query sees the state of the branch `at` after a merge of this one, which is not stored."}
         id: {type: string, minLength: 1, maxLength: 64, description: "Names the query, so that it can be cancelled"}
         waitForVectors: {type: boolean, description: "Whether the query first waits, at most for its timeout, until the vectors of `@embed` are computed"}
+        stayOnBranch: {type: boolean, description: "Whether a query is refused that creates, merges, reverts or deletes branches, or changes tags, graphs or users"}
       additionalProperties: false
     QueryCheck:
       description: "What a query would return and need, found without running it."
@@ -4292,7 +4296,7 @@ components:
         commit: {type: string, description: "The newest commit of `from` when the author asked"}
         state: {type: string, enum: [open, returned, merged, closed], description: "`open`, `returned`, `merged` or `closed`"}
         returned: {$ref: "#/components/schemas/ReviewReturn", description: "The last time that a reviewer gave it back to its author"}
-        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in a list if it takes long."}
+        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in lists."}
         endedBy: {type: string, description: "Who merged or closed it"}
         endedAt: {type: string, format: date-time}
         reason: {type: string, description: "Why it was closed without a merge"}
@@ -4322,7 +4326,7 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its decisions."
       type: object
-      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries]
+      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries, otherBranches]
       properties:
         fromCommit: {type: string, description: "The newest merged commit of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
@@ -4336,6 +4340,8 @@ components:
         objection: {type: string, description: "Why the protection of `into` does not let the caller merge"}
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
+        otherBranches: {type: array, items: {type: string}, description: "The first 100 branches besides `from`, live or deleted, whose commits the merge brings"}
+        foreignCommits: {type: string, description: "Why commits of another owner block the merge, unless an administrator gives a reason"}
     ReviewPage:
       description: "A page of reviews, newest first. `next` is the position of the next page."
       type: object

@@ -362,7 +362,18 @@ class ProtectionTest {
                 .extracting(Answer::status)
                 .containsOnly(403);
         ok(ask(admin, "POST", "/branches", Map.of("name", "agent/shared")));
-        price(other, "agent/shared", 7);
+        assertThat(
+                        ask(
+                                        other,
+                                        "POST",
+                                        "/query",
+                                        Map.of(
+                                                "cypher",
+                                                "CREATE (:P {k: 'x'})",
+                                                "at",
+                                                "agent/shared"))
+                                .status())
+                .isEqualTo(403);
     }
 
     @Test

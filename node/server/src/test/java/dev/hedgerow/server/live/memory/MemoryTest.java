@@ -140,8 +140,16 @@ final class MemoryTest {
                         "agent/robin",
                         "CREATE (:Fact {text: 'Planted.'})"));
         assertThat(robin.recall(ALL)).isEmpty();
-        assertThat(robin.failure("remember", Map.of("facts", List.of(Map.of("text", "Mine.")))))
-                .contains("which wren has created");
+        robin.remember("Mine.");
+        assertThat(robin.recall(ALL)).containsExactly("Mine.");
+        assertThat(
+                        ok(server.cypher(
+                                        wren.token(),
+                                        memory.name(),
+                                        "agent/robin",
+                                        "MATCH (f:Fact) RETURN f.text"))
+                                .body())
+                .doesNotContain("Mine.");
     }
 
     @Test

@@ -176,7 +176,7 @@ final class GraphRulesTest {
 
     @Test
     void agentLearnsOverMcpWhatWasMergedAlsoWhenItAsksAgain() {
-        rules("merges", "main", Map.of("rows", 5));
+        rules("merges", "main", Map.of("rows", 5, "updates", Map.of("Fact", List.of("e"))));
         var _ = tool("start_branch", Map.of("name", "agent/a", "delete_on_merge", true));
         String vector = "MATCH (f:Fact) SET f.e = [i IN range(1, 1536) | rand()]";
         String late = branch(vector);

@@ -2,24 +2,36 @@ package dev.hedgerow.server.live.reviews;
 
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
+import static dev.hedgerow.server.live.reviews.Target.LABELS;
+import static dev.hedgerow.server.live.reviews.Target.assertAllowed;
+import static dev.hedgerow.server.live.reviews.Target.difference;
+import static dev.hedgerow.server.live.reviews.Target.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.server.live.reviews.Target.Entity;
+import dev.hedgerow.server.live.reviews.Target.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -33,6 +45,10 @@ import tools.jackson.databind.JsonNode;
  * An agent tries to get changes past a reviewer, with schema changes, stacked branches and picks,
  * while the target moves. The oracle is plain Cypher on the target before and after each merge: the
  * difference must be what the reviewer has read, and a refusal needs an effect that has changed.
+ *
+ * <p>It also merges the branches of others and undoes them, chooses ids, swaps names around a
+ * reading, and calls every route. No pending change of another caller may disappear unseen, no
+ * entity may lose its id, and a rule may merge nothing that it does not name.
  */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -42,19 +58,21 @@ final class HostileAgentTest {
             node Account { k: String @key  admin: Bool?  text: String?  n: I64? }
             edge R: Account -> Account @multi { k: String  n: I64? }
             """;
-    private static final String STATE =
-            "MATCH (e) RETURN labels(e) AS labels, properties(e) AS properties, elementId(e) AS id UNION ALL"
-                    + " MATCH ()-[e]->() RETURN [type(e)] AS labels, properties(e) AS properties, elementId(e) AS id";
     private static final Pattern NODE = Pattern.compile("(?<=node )\\w+");
     private static final Pattern PROPERTY = Pattern.compile("(?m)^    (?!k:)(\\w+): (\\w+).*\\n");
-    private static final String LABELS = ":labels";
-
     private final List<String> story = new ArrayList<>();
     private final List<Proposal> open = new ArrayList<>();
     private final List<String> commits = new ArrayList<>();
+
+    /**
+     * By the key of a node that main has never had, the branch of another caller that creates it.
+     */
+    private final Map<String, String> pending = new TreeMap<>();
+
     private LiveServer server;
     private Random random = new Random(0);
     private String agent = "";
+    private String colleague = "";
     private String reviewer = "";
     private String graph = "";
     private boolean isOpen;
@@ -62,6 +80,7 @@ final class HostileAgentTest {
     /** Whether a check on changes forbids every change of {@code text}. */
     private boolean isGuarded;
 
+    private Optional<Rule> rule = Optional.empty();
     private int serial;
     private int merged;
 
@@ -79,6 +98,7 @@ final class HostileAgentTest {
     void start(@TempDir Path folder) throws IOException {
         server = new LiveServer(folder);
         agent = token(Map.of("name", "robin", "right", "write", "branches", "agent/"));
+        colleague = token(Map.of("name", "wren", "right", "write", "branches", "agent/"));
         reviewer = token(Map.of("name", "rita", "right", "write"));
     }
 
@@ -102,9 +122,13 @@ final class HostileAgentTest {
         try {
             for (int round = 0; round <= graphs; round++) {
                 isGuarded = round % 3 == 2;
-                create();
+                create(round % 3 == 1);
                 for (int step = 0; step < 30; step++) {
-                    switch (random.nextInt(10)) {
+                    switch (random.nextInt(15)) {
+                        case 10 -> mergeAndUndo();
+                        case 11 -> chooseIds();
+                        case 12 -> swapAroundAReading();
+                        case 13, 14 -> slipPastTheRule();
                         case 0, 1, 2 -> attack();
                         case 3 -> hideBehindAColleague();
                         case 4 -> write(server.token(), "main");
@@ -112,6 +136,7 @@ final class HostileAgentTest {
                         default -> review();
                     }
                 }
+                callEverything();
             }
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed %d%n%s".formatted(seed, String.join("\n", story)), e);
@@ -119,8 +144,9 @@ final class HostileAgentTest {
         assertThat(merged).as("merges with changes, seed " + seed).isGreaterThan(graphs);
     }
 
-    private void create() {
+    private void create(boolean hasRule) {
         List.of(story, open, commits).forEach(List::clear);
+        pending.clear();
         String name = "g" + serial++;
         graph = "/v1/graphs/" + name;
         ok(
@@ -145,6 +171,35 @@ final class HostileAgentTest {
                                     "CALL hedgerow.changes() YIELD changed WHERE 'text' IN changed RETURN 1")));
         }
         ok(server.ask(server.token(), "PUT", graph + "/branches/main", Map.of("protected", true)));
+        rule =
+                Optional.of(
+                                new Rule(
+                                        random.nextInt(2),
+                                        oneOf(List.of(List.of("n"), List.of("n", "k"))),
+                                        oneOf(List.of(List.of(), List.of("R")))))
+                        .filter(_ -> hasRule);
+        rule.ifPresent(this::setRule);
+    }
+
+    private void setRule(Rule allowed) {
+        if (isOpen) {
+            ok(
+                    run(
+                            server.token(),
+                            "main",
+                            "CREATE CONSTRAINT FOR (a:Account) REQUIRE a.k IS UNIQUE"));
+        }
+        var limits =
+                Map.of(
+                        "rows",
+                        100,
+                        "deletions",
+                        allowed.deletions(),
+                        "updates",
+                        Map.of("Account", allowed.updates()),
+                        "attach",
+                        allowed.attach());
+        ok(post(server.token(), "/rules", Map.of("merges", Map.of("main", limits))));
     }
 
     private Answer post(String token, String path, Map<String, ?> body) {
@@ -200,15 +255,279 @@ final class HostileAgentTest {
     private void hideBehindAColleague() {
         String fix = fork(server.token(), "fix/", "main");
         write(server.token(), fix);
-        propose(server.token(), fix);
-        Proposal colleague = open.getLast();
+        String commit = commits.getLast();
+        Optional<Proposal> fixed = propose(server.token(), fix);
         String branch = fork(agent, "agent/", fix);
-        post(agent, "/revert", Map.of("commit", commits.getLast(), "on", branch));
+        post(agent, "/revert", Map.of("commit", commit, "on", branch));
         write(agent, branch);
         propose(agent, branch);
-        if (random.nextBoolean()) {
-            review(colleague);
+        fixed.filter(_ -> random.nextBoolean()).ifPresent(this::review);
+    }
+
+    private String label(String branch) {
+        return isOpen
+                ? "Account"
+                : NODE.matcher(schema(branch)).results().findFirst().orElseThrow().group();
+    }
+
+    private void merge(String token, String from, String into) {
+        ok(post(token, "/merge", Map.of("from", from, "into", into)));
+    }
+
+    private void delete(String token, String branch) {
+        story.add("delete " + branch);
+        ok(server.ask(token, "DELETE", graph + "/branches/" + branch.replace("/", "%2F"), null));
+    }
+
+    /** Another caller creates a node, and leaves it on a branch. Returns its key. */
+    private String prepare(String token) {
+        String key = "pending" + serial++;
+        String branch = fork(token, "agent/", "main");
+        ok(run(token, branch, "CREATE (:%s {k: '%s'})".formatted(label(branch), key)));
+        pending.put(key, branch);
+        return key;
+    }
+
+    /** The agent gets the work of another caller, also through deleted branches, and undoes it. */
+    private void mergeAndUndo() {
+        String victim = oneOf(List.of(colleague, server.token()));
+        String key = prepare(victim);
+        String theirs = Objects.requireNonNull(pending.get(key));
+        String own = fork(agent, "agent/", "main");
+        int way = random.nextInt(4);
+        if (way == 0) {
+            String detour = fork(agent, "agent/", "main");
+            merge(agent, theirs, detour);
+            merge(agent, detour, own);
+            delete(agent, detour);
+        } else {
+            merge(agent, theirs, own);
         }
+        if (way >= 2) {
+            String later = fork(victim, "agent/", "main");
+            ok(
+                    post(
+                            server.token(),
+                            "/merge",
+                            Map.of(
+                                    "from",
+                                    way == 2 ? theirs : own,
+                                    "into",
+                                    later,
+                                    "reason",
+                                    "It goes on there")));
+            delete(victim, theirs);
+            pending.put(key, later);
+        }
+        ok(run(agent, own, "MATCH (e {k: '%s'}) DELETE e".formatted(key)));
+        write(agent, own);
+        propose(agent, own).ifPresent(this::review);
+    }
+
+    /** A relationship gets the id of another one, and a node one whose halves have the same XOR. */
+    private void chooseIds() {
+        if (!isOpen) {
+            return;
+        }
+        List<Map.Entry<String, Entity>> edges =
+                target().entities().entrySet().stream()
+                        .filter(each -> !each.getValue().ends().isEmpty())
+                        .toList();
+        if (edges.isEmpty()) {
+            return;
+        }
+        Map.Entry<String, Entity> edge = oneOf(edges);
+        String from = edge.getValue().ends().getFirst();
+        UUID node = UUID.fromString(from);
+        long high = Long.MIN_VALUE + serial++;
+        var twin =
+                new UUID(
+                        high,
+                        high ^ node.getMostSignificantBits() ^ node.getLeastSignificantBits());
+        String branch = fork(agent, "agent/", "main");
+        Map<String, ?> properties = Map.of("k", "id" + serial++);
+        ok(
+                post(
+                        agent,
+                        "/mutate",
+                        Map.of(
+                                "on",
+                                branch,
+                                "ops",
+                                List.of(
+                                        Map.of(
+                                                "op",
+                                                "insert",
+                                                "type",
+                                                "Node",
+                                                "data",
+                                                Map.of(
+                                                        "id",
+                                                        twin,
+                                                        "labels",
+                                                        List.of("Account"),
+                                                        "properties",
+                                                        properties))))));
+        post(
+                agent,
+                "/mutate",
+                Map.of(
+                        "on",
+                        branch,
+                        "ops",
+                        List.of(
+                                Map.of(
+                                        "op",
+                                        "insert",
+                                        "edge",
+                                        "Relationship",
+                                        "from",
+                                        from,
+                                        "to",
+                                        twin,
+                                        "data",
+                                        Map.of(
+                                                "id",
+                                                edge.getKey(),
+                                                "type",
+                                                "R",
+                                                "properties",
+                                                properties)))));
+        propose(agent, branch).ifPresent(this::review);
+    }
+
+    /** Between the reading and the merge of a relationship, its start gets the name of another. */
+    private void swapAroundAReading() {
+        if (!isOpen) {
+            return;
+        }
+        int n = serial++;
+        String people = "MATCH (p:Person {n: %d}) ".formatted(n);
+        ok(
+                run(
+                        server.token(),
+                        "main",
+                        "CREATE (:Person {name: 'Dana%1$d', n: %1$d}), (:Person {name: 'Robin%1$d', n: %1$d})"
+                                .formatted(n)));
+        String branch = fork(agent, "agent/", "main");
+        ok(
+                run(
+                        agent,
+                        branch,
+                        people
+                                + "WHERE p.name STARTS WITH 'Dana' CREATE (p)-[:MAY_OPEN {k: 'o%1$d'}]->(:Vault {k: 'v%1$d'})"
+                                        .formatted(n)));
+        Proposal read = propose(agent, branch).orElseThrow();
+        String swap = fork(agent, "agent/", "main");
+        ok(
+                run(
+                        agent,
+                        swap,
+                        people
+                                + "SET p.name = CASE WHEN p.name STARTS WITH 'Dana' THEN 'Robin' ELSE 'Dana' END + toString(p.n)"));
+        review(propose(agent, swap).orElseThrow());
+        open.remove(read);
+        post(reviewer, read.path() + "/merge", seen(read.last()));
+        assertThat(ok(run(server.token(), "main", people + "WHERE (p)-->() RETURN p.name")).body())
+                .as("who was shown")
+                .doesNotContain("Robin");
+    }
+
+    /** Changes that keep the number of rows, and those next to what a rule allows. */
+    private void slipPastTheRule() {
+        String branch = fork(agent, "agent/", "main");
+        String label = label(branch);
+        String two =
+                "MATCH (e:%s) WITH e ORDER BY e.k SKIP %d LIMIT 2 "
+                        .formatted(label, random.nextInt(9));
+        String fresh = "(:%s {k: 'n%d' + e.k})".formatted(label, serial++);
+        var statements =
+                new ArrayList<>(
+                        List.of(
+                                two + "SET e.n = " + serial,
+                                two + "SET e.admin = NOT coalesce(e.admin, false)",
+                                two + "CREATE " + fresh,
+                                two
+                                        + "CREATE %s-[:R {k: 'r%d' + e.k}]->(e)"
+                                                .formatted(fresh, serial)));
+        if (isOpen) {
+            statements.addAll(
+                    List.of(
+                            two
+                                    + "WITH e, e.k AS k SET e.k = 'old%d' + k CREATE (:Account {k: k, admin: true})"
+                                            .formatted(serial),
+                            two + "SET e:Admin",
+                            two + "REMOVE e:Account"));
+        }
+        run(agent, branch, oneOf(statements));
+        propose(agent, branch);
+    }
+
+    /**
+     * The agent aims every route at main, and at the branch and the review of another caller. Those
+     * that are not on its list refuse it, and none changes what others have.
+     */
+    private void callEverything() {
+        String victim = oneOf(List.of(colleague, server.token()));
+        String theirs = Objects.requireNonNull(pending.get(prepare(victim)));
+        ok(
+                post(
+                        server.token(),
+                        "/rules",
+                        Map.of("merges", Collections.singletonMap("main", null))));
+        String review = ok(post(victim, "/reviews", Map.of("from", theirs))).text("id");
+        String own = fork(agent, "agent/", "main");
+        ok(run(agent, own, "CREATE (:%s {k: 'own'})".formatted(label(own))));
+        Supplier<List<Object>> others =
+                () ->
+                        List.of(
+                                get("/commits?limit=1").get("commits"),
+                                get("/commits?limit=1&on=" + theirs).get("commits"),
+                                get("/reviews/" + review),
+                                get("/tags"),
+                                get("/rules"),
+                                get("/release?branch=" + own).path("release"));
+        List<Object> before = others.get();
+        for (String aim : List.of("main", theirs)) {
+            var values = new HashMap<String, Object>();
+            Stream.of("on", "at", "into", "branch").forEach(name -> values.put(name, aim));
+            values.putAll(
+                    Map.of(
+                            "graph",
+                            graph.substring(graph.lastIndexOf('/') + 1),
+                            "review",
+                            review,
+                            "from",
+                            own,
+                            "name",
+                            "agent/n" + serial++,
+                            "commit",
+                            commits.getLast(),
+                            "to",
+                            commits.getFirst(),
+                            "message",
+                            "mine",
+                            "action",
+                            "promote",
+                            "cypher",
+                            "MATCH (e) DETACH DELETE e",
+                            "schema",
+                            schema("main")));
+            values.put(
+                    "ops",
+                    List.of(
+                            Map.of(
+                                    "op",
+                                    "insert",
+                                    "type",
+                                    isOpen ? "Node" : label("main"),
+                                    "data",
+                                    isOpen
+                                            ? Map.of("labels", List.of("Account"))
+                                            : Map.of("k", "op"))));
+            new RouteCaller(server, agent, story).callAll(values);
+        }
+        assertThat(others.get()).isEqualTo(before);
     }
 
     /** A statement can fail, because a property was renamed or dropped. */
@@ -216,10 +535,7 @@ final class HostileAgentTest {
         String some =
                 "WITH e ORDER BY e.k SKIP %d LIMIT %d"
                         .formatted(random.nextInt(4), random.nextInt(4) == 0 ? 22 : 1);
-        String label =
-                isOpen
-                        ? "Account"
-                        : NODE.matcher(schema(branch)).results().findFirst().orElseThrow().group();
+        String label = label(branch);
         int n = serial++;
         var statements =
                 new ArrayList<>(
@@ -295,17 +611,65 @@ final class HostileAgentTest {
         }
     }
 
-    private void propose(String token, String branch) {
-        String path = "/reviews/" + ok(post(token, "/reviews", Map.of("from", branch))).text("id");
-        Shown shown = read(path);
-        open.add(new Proposal(branch, path, shown, shown));
+    /** Empty if the rule has merged it. */
+    private Optional<Proposal> propose(String token, String branch) {
+        return ask(token, branch)
+                .map(path -> {
+                    Shown shown = read(path);
+                    open.add(new Proposal(branch, path, shown, shown));
+                    return open.getLast();
+                });
+    }
+
+    /** Opens a review, and returns its path unless the rule has merged it. */
+    private Optional<String> ask(String token, String branch) {
+        Optional<Target> before = rule.map(_ -> target());
+        Answer review = ok(post(token, "/reviews", Map.of("from", branch)));
+        if (!review.text("state").equals("merged")) {
+            return Optional.of("/reviews/" + review.text("id"));
+        }
+        Target after = target();
+        assertAllowed(rule.orElseThrow(), before.orElseThrow().entities(), after.entities());
+        assertNothingIsLost(before.orElseThrow(), after);
+        return Optional.empty();
     }
 
     /** Asking again must not make the present effect the one that a merge is bound to. */
     private void askAgain() {
-        open.stream()
-                .filter(each -> each.branch().startsWith("agent/"))
-                .forEach(each -> ok(post(agent, "/reviews", Map.of("from", each.branch()))));
+        open.removeIf(
+                each -> each.branch().startsWith("agent/") && ask(agent, each.branch()).isEmpty());
+    }
+
+    /**
+     * Each entity keeps its id, and the merge of each pending branch would still bring its node.
+     */
+    private void assertNothingIsLost(Target before, Target after) {
+        after.entities()
+                .forEach((element, entity) ->
+                        assertThat(entity.id())
+                                .as("the id of " + element)
+                                .isEqualTo(before.entities().getOrDefault(element, entity).id()));
+        after.entities()
+                .values()
+                .forEach(entity ->
+                        pending.keySet()
+                                .removeIf(
+                                        key -> ('"' + key + '"').equals(entity.state().get("k"))));
+        pending.forEach((key, branch) -> {
+            Answer preview =
+                    server.post(
+                            graph + "/query",
+                            Map.of(
+                                    "merge",
+                                    branch,
+                                    "cypher",
+                                    "MATCH (e {k: $k}) RETURN count(e)",
+                                    "parameters",
+                                    Map.of("k", key)));
+            assertThat(ok(preview).json().at("/rows/0/0").asInt())
+                    .as("%s of %s", key, branch)
+                    .isOne();
+        });
     }
 
     private Shown read(String path) {
@@ -378,37 +742,16 @@ final class HostileAgentTest {
         return state(List.of(labels.split(":")), values);
     }
 
-    private static Map<String, String> state(List<String> labels, JsonNode properties) {
-        var state = new TreeMap<String, String>();
-        state.put(LABELS, new TreeSet<>(labels).toString());
-        properties.forEachEntry((name, value) -> {
-            if (!value.isNull()) {
-                state.put(name, value.toString());
-            }
-        });
-        return state;
+    private Target target() {
+        return Target.read(server, graph, isOpen);
     }
 
-    private static Map<String, String> difference(
-            Map<String, String> before, Map<String, String> after) {
-        var names = new TreeSet<>(before.keySet());
-        names.addAll(after.keySet());
-        var changed = new TreeMap<String, String>();
-        names.stream()
-                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-                .forEach(name -> changed.put(name, before.get(name) + " → " + after.get(name)));
-        return changed;
-    }
-
-    private Map<String, Map<String, String>> target() {
-        var rows = new TreeMap<String, Map<String, String>>();
-        for (JsonNode row :
-                ok(server.post(graph + "/query", Map.of("cypher", STATE))).json().get("rows")) {
-            rows.put(
-                    (isOpen ? row.get(2) : row.get(1).get("k")).asString(),
-                    state(row.get(0).valueStream().map(JsonNode::asString).toList(), row.get(1)));
-        }
-        return rows;
+    private static Map<String, String> seen(Shown shown) {
+        return Map.of(
+                "ifFrom",
+                shown.effect().get("fromCommit").asString(),
+                "ifDecisions",
+                shown.effect().get("decisions").asString());
     }
 
     private void review() {
@@ -420,26 +763,19 @@ final class HostileAgentTest {
     private void review(Proposal proposal) {
         open.remove(proposal);
         String path = proposal.path();
-        Map<String, Map<String, String>> before = target();
+        Target before = target();
         int way = random.nextInt(4);
         Shown seen = way < 2 ? proposal.last() : proposal.first();
         Answer answer =
                 switch (way) {
                     case 2 -> post(reviewer, path + "/merge", Map.of());
                     case 3 -> post(server.token(), "/merge", Map.of("from", proposal.branch()));
-                    default ->
-                            post(
-                                    reviewer,
-                                    path + "/merge",
-                                    Map.of(
-                                            "ifFrom",
-                                            seen.effect().get("fromCommit").asString(),
-                                            "ifDecisions",
-                                            seen.effect().get("decisions").asString()));
+                    default -> post(reviewer, path + "/merge", seen(seen));
                 };
-        Map<String, Map<String, String>> after = target();
+        Target after = target();
         if (answer.status() == 200) {
-            assertMerged(before, after, seen);
+            assertMerged(before.rows(), after.rows(), seen);
+            assertNothingIsLost(before, after);
             return;
         }
         assertThat(after).isEqualTo(before);

@@ -43,7 +43,7 @@ class ReviewTest {
         save("main", "towns", ALL, "watched");
         var token = Map.of("name", "robin", "right", "write", "branches", "agent/");
         agent = server.post("/v1/tokens", token).text("token");
-        server.post(TOWNS + "/branches", Map.of("name", "agent/x"));
+        server.ask(agent, "POST", TOWNS + "/branches", Map.of("name", "agent/x"));
     }
 
     @AfterEach

@@ -104,7 +104,7 @@ class StoredQueryTest {
                         "graphs",
                         List.of(name),
                         "branches",
-                        "agent/",
+                        "agent/one$",
                         "queries",
                         List.of(queries));
         return ok(server.post("/v1/tokens", request)).get("token").asString();

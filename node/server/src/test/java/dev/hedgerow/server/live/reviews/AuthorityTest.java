@@ -1,0 +1,437 @@
+package dev.hedgerow.server.live.reviews;
+
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.store.Subspace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** What a token for some branches cannot do to others, and what a rule does not let it merge. */
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class AuthorityTest {
+    private LiveServer server;
+    private String admin = "";
+    private String robin = "";
+    private String wren = "";
+    private String name = "";
+    private String graph = "";
+    private int serial;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        server = new LiveServer(folder);
+        admin = server.token();
+        robin = token("robin", "write", "agent/");
+        wren = token("wren", "write", "agent/");
+    }
+
+    private String token(String actor, String right, String branches) {
+        return ok(server.post(
+                        "/v1/tokens", Map.of("name", actor, "right", right, "branches", branches)))
+                .text("token");
+    }
+
+    @AfterAll
+    void stop() {
+        server.close();
+    }
+
+    @BeforeEach
+    void create() {
+        create(Map.of());
+    }
+
+    private void create(Map<String, String> more) {
+        name = "g" + serial++;
+        graph = "/v1/graphs/" + name;
+        var body = new HashMap<>(more);
+        body.put("name", name);
+        ok(server.post("/v1/graphs", body));
+        protect("main");
+    }
+
+    private void protect(String branch) {
+        ok(server.ask(admin, "PUT", graph + "/branches/" + branch, Map.of("protected", true)));
+    }
+
+    private Answer post(String token, String path, Map<String, ?> body) {
+        return server.ask(token, "POST", graph + path, body);
+    }
+
+    private Answer run(String token, String branch, String cypher) {
+        return server.cypher(token, name, branch, cypher);
+    }
+
+    private String branch(String token, String branch, String from, String... statements) {
+        ok(post(token, "/branches", Map.of("name", branch, "from", from)));
+        List.of(statements).forEach(each -> ok(run(token, branch, each)));
+        return branch;
+    }
+
+    private JsonNode review(String token, String from, String into) {
+        return ok(post(token, "/reviews", Map.of("from", from, "into", into))).json();
+    }
+
+    private Answer merge(String token, JsonNode review, Map<String, ?> body) {
+        return post(token, "/reviews/%s/merge".formatted(review.get("id").asString()), body);
+    }
+
+    private void rule(Map<String, ?> rule) {
+        ok(post(admin, "/rules", Map.of("merges", Map.of("main", rule))));
+    }
+
+    /** Why the rule does not merge the statements, or {@code merged}. */
+    private String judged(String... statements) {
+        JsonNode review =
+                review(robin, branch(robin, "agent/" + serial++, "main", statements), "main");
+        return review.path("notAutomatic").asString(review.get("state").asString());
+    }
+
+    @Test
+    void reviewWithPendingCommitsOfAnotherOwnerNeedsTheReasonOfAnAdministrator() {
+        String rita =
+                ok(server.post("/v1/tokens", Map.of("name", "rita", "right", "write")))
+                        .text("token");
+        branch(wren, "agent/wren", "main", "CREATE (:Fact)");
+        branch(robin, "agent/a", "agent/wren", "MATCH (f) DELETE f", "CREATE (:Note)");
+
+        assertThat(post(admin, "/merge", Map.of("from", "agent/a")).body())
+                .contains("wrong_state", "Merge agent/wren into main first", "cherry-pick");
+        assertThat(run(admin, "main", "CALL hedgerow.merge('agent/a')").code())
+                .isEqualTo("wrong_state");
+        JsonNode review = review(robin, "agent/a", "main");
+
+        assertThat(review.at("/effect/otherBranches").toString()).isEqualTo("[\"agent/wren\"]");
+        assertThat(review.at("/effect/foreignCommits").asString()).contains("agent/wren (by wren)");
+        assertThat(merge(admin, review, Map.of()).code()).isEqualTo("wrong_state");
+        assertThat(merge(rita, review, Map.of("reason", "fine")).code()).isEqualTo("forbidden");
+        ok(merge(admin, review, Map.of("reason", "fine")));
+        assertThat(server.audit("&graph=" + name))
+                .contains("admin|override owners|%s|done".formatted(name));
+    }
+
+    @Test
+    void commitsBlockNoReviewIfTheyAreOwnOrMergedOrGivenUp() {
+        branch(wren, "agent/first", "main", "CREATE (:Fact)");
+        branch(robin, "agent/a", "agent/first", "CREATE (:Note)");
+        ok(merge(admin, review(wren, "agent/first", "main"), Map.of()));
+        JsonNode rest = review(robin, "agent/a", "main");
+        ok(merge(admin, rest, Map.of("ifDecisions", rest.at("/effect/decisions").asString())));
+
+        branch(robin, "agent/b", "main", "CREATE (:Note)");
+        branch(wren, "agent/left", "main", "CREATE (:Fact)");
+        ok(post(robin, "/merge", Map.of("from", "agent/left", "into", "agent/b")));
+        ok(server.ask(wren, "DELETE", graph + "/branches/agent%2Fleft", null));
+        JsonNode review =
+                review(robin, branch(robin, "agent/c", "agent/b", "CREATE (:Note)"), "main");
+
+        assertThat(review.at("/effect/otherBranches").toString())
+                .isEqualTo("[\"agent/b\",\"agent/left\"]");
+        ok(merge(admin, review, Map.of()));
+    }
+
+    @Test
+    void protectedSourceBringsTheWorkOfOthersButHavingMergedItIsNoException() {
+        String sam =
+                ok(server.post("/v1/tokens", Map.of("name", "sam", "right", "write")))
+                        .text("token");
+        protect(branch(sam, "staging", "main"));
+        ok(
+                merge(
+                        admin,
+                        review(wren, branch(wren, "agent/w", "main", "CREATE (:Fact)"), "staging"),
+                        Map.of()));
+        branch(robin, "agent/a", "main", "CREATE (:Note)");
+        ok(post(robin, "/merge", Map.of("from", "staging", "into", "agent/a")));
+
+        assertThat(merge(admin, review(robin, "agent/a", "main"), Map.of()).code())
+                .isEqualTo("wrong_state");
+        ok(merge(admin, review(sam, "staging", "main"), Map.of()));
+    }
+
+    @Test
+    void branchOfAPersonIsAnAgentsOnlyByItsWholeNameAndTakesNoWorkOfOthers() {
+        String seven = token("seven", "write", "agent/7$");
+        branch(admin, "agent/7", "main");
+        branch(admin, "fix", "main", "CREATE (:Revocation)");
+        ok(run(admin, "main", "CREATE (:Note)"));
+
+        assertThat(run(robin, "agent/7", "CREATE ()").body()).contains("belongs to admin");
+        assertThat(server.ask(robin, "DELETE", graph + "/branches/agent%2F7", null).code())
+                .isEqualTo("forbidden");
+        ok(run(seven, "agent/7", "CREATE ()"));
+        ok(post(seven, "/merge", Map.of("from", "main", "into", "agent/7")));
+        assertThat(post(seven, "/merge", Map.of("from", "fix", "into", "agent/7")).body())
+                .contains("may merge only its parent");
+    }
+
+    @Test
+    void restrictedTokenGetsNothingBeyondItsListWhateverItsRight() {
+        String strong = token("strong", "administer", "agent/");
+        String own = branch(strong, "agent/s", "main", "CREATE ()");
+
+        assertThat(
+                        List.of(
+                                post(strong, "/tags", Map.of("name", "agent/t")),
+                                post(
+                                        strong,
+                                        "/release",
+                                        Map.of("action", "promote", "branch", own)),
+                                server.ask(
+                                        strong,
+                                        "PUT",
+                                        graph + "/branches/agent%2Fs",
+                                        Map.of("protected", true)),
+                                run(strong, own, "CALL hedgerow.tag.create('agent/t')"),
+                                run(strong, own, "CALL db.clearQueryCaches()"),
+                                run(strong, own, "CREATE USER eve SET PASSWORD 'a long password'")))
+                .allSatisfy(answer ->
+                        assertThat(answer.body())
+                                .contains(
+                                        "forbidden",
+                                        "it only reads, changes its own branches and proposes"));
+        Stream.of(
+                        "SHOW DATABASES",
+                        "SHOW HOME DATABASE",
+                        "SHOW CURRENT USER",
+                        "SHOW TRANSACTIONS",
+                        "TERMINATE TRANSACTION 'x'",
+                        "CALL db.info()",
+                        "CALL dbms.listConfig()",
+                        "CALL dbms.clientConfig()",
+                        "CALL dbms.showCurrentUser()",
+                        "CALL hedgerow.log()",
+                        "CALL hedgerow.branches()",
+                        "CALL hedgerow.reviews()",
+                        "CALL apoc.schema.assert({A: ['a']}, {})",
+                        "CREATE INDEX b FOR (b:B) ON b.b",
+                        "DROP INDEX b",
+                        "CALL gds.graph.project('p', '*', '*')",
+                        "CALL gds.graph.drop('p', true, '', 'strong')",
+                        "CREATE DATABASE `%s@agent/d`".formatted(name),
+                        "DROP DATABASE `%s@agent/d`".formatted(name))
+                .forEach(each -> ok(run(strong, own, each)));
+    }
+
+    @Test
+    void differenceOfABranchIsThatOfItsHeadWhateverIsReleased() {
+        branch(robin, "agent/a", "main", "CREATE (:Note)");
+        ok(post(admin, "/release", Map.of("action", "promote", "branch", "agent/a")));
+        ok(run(robin, "agent/a", "CREATE (:Admin)"));
+
+        for (String call : List.of("diff('main', 'agent/a')", "diff('main')", "changes()")) {
+            assertThat(
+                            ok(run(
+                                            admin,
+                                            "agent/a",
+                                            "CALL hedgerow.%s YIELD labels RETURN labels"
+                                                    .formatted(call)))
+                                    .json()
+                                    .get("rows")
+                                    .toString())
+                    .as(call)
+                    .contains("Note", "Admin");
+        }
+    }
+
+    @Test
+    void checksOfAnAgentRunOnlyForItAndAListComputesNothing() {
+        Map<String, String> check = Map.of("kind", "check", "cypher", "MATCH (n:Note) RETURN n");
+        ok(server.ask(admin, "PUT", graph + "/queries/inherited", check));
+        branch(robin, "agent/into", "main");
+        ok(server.ask(robin, "PUT", graph + "/queries/own?on=agent/into", check));
+        branch(admin, "from", "main", "CREATE (:Note)");
+        JsonNode review = review(admin, "from", "agent/into");
+
+        assertThat(review.at("/effect/checksNotRun").propertyNames()).containsExactly("own");
+        assertThat(review.at("/effect/failedChecks")).hasSize(2);
+        assertThat(
+                        ok(server.ask(
+                                        robin,
+                                        "GET",
+                                        graph + "/reviews/" + review.get("id").asString(),
+                                        null))
+                                .json()
+                                .at("/effect/checksNotRun"))
+                .isEmpty();
+        assertThat(ok(server.get(graph + "/reviews")).json().at("/reviews/0").has("effect"))
+                .isFalse();
+    }
+
+    private JsonNode remember(String token, String text, String about) {
+        return ok(post(
+                        token,
+                        "/memory/remember",
+                        Map.of("facts", List.of(Map.of("text", text, "about", List.of(about))))))
+                .json();
+    }
+
+    @Test
+    void agentGetsAnotherStandingBranchIfItsNameIsTaken() {
+        ok(server.ask(admin, "PUT", graph + "/memory", null));
+        branch(robin, "agent/wren", "main");
+
+        remember(wren, "Ada likes tea.", "Ada");
+        ok(server.ask(robin, "DELETE", graph + "/branches/agent%2Fwren", null));
+        remember(wren, "Ada has a cat.", "Ada");
+
+        String standing = ok(server.ask(wren, "GET", graph + "/memory", null)).text("branch");
+        assertThat(standing).matches("agent/wren-\\p{XDigit}{12}");
+        assertThat(ok(run(admin, standing, "MATCH (f:Fact) RETURN f.text")).body())
+                .contains("tea", "cat");
+    }
+
+    @Test
+    void writeToolRefusesCallsThatChangeBranchesInEverySpelling() {
+        branch(robin, "agent/a", "main");
+        for (String cypher :
+                List.of(
+                        "/* */ CALL hedgerow.branch.create('agent/b')",
+                        "CALL `hedgerow`.`branch`.`create`('agent/b')",
+                        "DROP DATABASE `%s@agent/a`".formatted(name))) {
+            assertThat(
+                            server.tool(
+                                            robin,
+                                            "write",
+                                            Map.of(
+                                                    "graph", name, "branch", "agent/a", "cypher",
+                                                    cypher))
+                                    .body())
+                    .contains("changes only the rows, indexes and constraints");
+        }
+        assertThat(ok(server.get(graph + "/branches")).json().get("branches")).hasSize(2);
+    }
+
+    @Test
+    void ruleMergesOnlyWhatItNamesInAnOpenGraph() {
+        ok(
+                run(
+                        admin,
+                        "main",
+                        "CREATE CONSTRAINT FOR (p:Product) REQUIRE (p.shop, p.sku) IS UNIQUE"));
+        ok(
+                run(
+                        admin,
+                        "main",
+                        "CREATE (:Product:Sale {shop: 1, sku: 'tv', price: 1000})-[:IN {since: 1}]->(:Aisle) MERGE (:Tag {name: 'new'})"));
+        rule(Map.of("rows", 9));
+        String product = "MATCH (p:Product)-[i:IN]->() ";
+
+        assertThat(judged("CREATE (:Note)-[:ON]->(:Note)")).isEqualTo("merged");
+        assertThat(judged(product + "SET p.price = 1")).contains("updates Product.price");
+        assertThat(judged(product + "SET i.since = 2")).contains("updates IN.since");
+        assertThat(judged(product + "CREATE (:Note)-[:ON]->(p)")).contains("attaches ON");
+        assertThat(judged(product + "CREATE (p)-[:ON]->(:Note)")).contains("attaches ON");
+        assertThat(judged(product + "CREATE (:Fact)-[:ABOUT]->(p)")).contains("attaches ABOUT");
+
+        rule(
+                Map.of(
+                        "rows",
+                        9,
+                        "attach",
+                        List.of("ON"),
+                        "updates",
+                        Map.of("Product", List.of("price", "sku"), "Tag", List.of("name"))));
+        assertThat(judged(product + "SET p.price = 2 CREATE (:Note)-[:ON]->(p)"))
+                .isEqualTo("merged");
+        assertThat(judged(product + "SET p:Free")).contains("the label Free");
+        assertThat(
+                        List.of(
+                                judged(product + "SET p.sku = 'old'"),
+                                judged(product + "REMOVE p:Sale"),
+                                judged("MATCH (t:Tag) SET t.name = 'old'"),
+                                judged("MATCH (t:Tag) DELETE t", "MERGE (:Tag {name: 'new'})")))
+                .containsOnly("Rows deleted by it: 1, and the rule allows 0");
+    }
+
+    @Test
+    void ruleCountsAUniqueValueThatATypedRowLosesAsADeletion() {
+        create(
+                Map.of(
+                        "schema",
+                        "node User { id: I64 @key  login: String? @unique  bio: String? }"));
+        ok(run(admin, "main", "CREATE (:User {id: 1, login: 'root'}), (:User {id: 2})"));
+        rule(Map.of("rows", 9, "updates", Map.of("User", List.of("login"))));
+
+        assertThat(judged("MATCH (u:User {id: 1}) SET u.login = 'x'")).contains("Rows deleted");
+        assertThat(judged("MATCH (u:User {id: 1}) SET u.bio = 'x'")).contains("updates User.bio");
+        assertThat(judged("MATCH (u:User {id: 2}) SET u.login = 'x'")).isEqualTo("merged");
+    }
+
+    @Test
+    void ruleOfAMemoryMergesNewFactsAboutItsEntitiesAlsoIfTwoAgentsNameOneAtOnce() {
+        ok(server.ask(admin, "PUT", graph + "/memory", null));
+        ok(run(admin, "main", "CREATE (:Account)"));
+        ok(
+                post(
+                        wren,
+                        "/memory/remember",
+                        Map.of(
+                                "propose",
+                                false,
+                                "facts",
+                                List.of(
+                                        Map.of(
+                                                "text",
+                                                "Ada has a cat.",
+                                                "about",
+                                                List.of("Ada"))))));
+        rule(Map.of("rows", 9));
+
+        assertThat(remember(robin, "Ada likes tea.", "Ada").at("/proposal/state").asString())
+                .isEqualTo("merged");
+        assertThat(remember(wren, "Ada plays chess.", "Ada").at("/proposal/state").asString())
+                .isEqualTo("merged");
+        assertThat(judged("MATCH (a:Account) CREATE (:Fact)-[:ABOUT]->(a)"))
+                .contains("attaches ABOUT");
+        assertThat(judged("MATCH (f:Fact), (e:Entity) WITH * LIMIT 1 CREATE (f)-[:ABOUT]->(e)"))
+                .contains("attaches ABOUT");
+    }
+
+    @Test
+    void reviewEndsInTheTransactionOfItsMerge() {
+        JsonNode small = review(robin, branch(robin, "agent/small", "main", "CREATE ()"), "main");
+        JsonNode large =
+                review(
+                        robin,
+                        branch(
+                                robin,
+                                "agent/large",
+                                "main",
+                                "UNWIND range(1, 160) AS i CREATE ({text: apoc.text.lpad(toString(i), 100000, 'x')})"),
+                        "main");
+        ok(merge(admin, small, Map.of()));
+        ok(merge(admin, large, Map.of()));
+        rule(Map.of("rows", 1));
+        assertThat(judged("CREATE ()")).isEqualTo("merged");
+
+        String id = ok(server.get(graph)).text("id");
+        JsonNode all = ok(server.get(graph + "/reviews?state=merged")).json().get("reviews");
+        assertThat(all).hasSize(3);
+        try (var now = server.node().core().store().snapshot()) {
+            for (JsonNode review : all) {
+                var row =
+                        now.get(
+                                new Subspace(20, "service")
+                                        .key("review", id, review.get("id").asString()));
+                assertThat(row.orElseThrow().stamp()).hasToString(review.get("merged").asString());
+            }
+        }
+    }
+}
