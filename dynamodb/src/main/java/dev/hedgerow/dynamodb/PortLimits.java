@@ -1,5 +1,6 @@
 package dev.hedgerow.dynamodb;
 
+import dev.hedgerow.kernel.HeapBudget;
 import java.time.Duration;
 
 /**
@@ -32,9 +33,9 @@ public record PortLimits(
     public record Timeouts(Duration idle, Duration arriving, Duration leaving, Duration grace) {}
 
     /**
-     * DynamoDB's 16 MiB of a body; 16 KiB of headers, 4,096 connections, 1,024 requests, a quarter
-     * of the heap for bodies and responses, 60 s of silence, 30 s to arrive and 30 s to leave, 20 s
-     * of grace.
+     * DynamoDB's 16 MiB of a body; 16 KiB of headers, 4,096 connections, 1,024 requests, {@link
+     * HeapBudget#TABLES} for bodies and responses, 60 s of silence, 30 s to arrive and 30 s to
+     * leave, 20 s of grace.
      */
     public static final PortLimits DEFAULT =
             new PortLimits(
@@ -42,7 +43,7 @@ public record PortLimits(
                     16 << 10,
                     4096,
                     1024,
-                    Math.max(32L << 20, Runtime.getRuntime().maxMemory() / 4),
+                    Math.max(32L << 20, HeapBudget.TABLES.bytes()),
                     new Timeouts(
                             Duration.ofSeconds(60),
                             Duration.ofSeconds(30),

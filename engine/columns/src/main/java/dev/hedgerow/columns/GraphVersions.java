@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -99,9 +100,10 @@ public final class GraphVersions {
         this.search = search;
         this.epochs = new ErasureEpochs(search);
         this.building = new BuildMemory(budget, () -> underLock(this::afterEvictions));
-        this.cache = new VersionCache(budget, () -> search.bytes() + building.bytes());
-        this.reader = new VersionReader(budget, search, building, disk);
         this.merged = new MergedVersions(budget / MERGED_SHARE);
+        this.cache =
+                new VersionCache(budget, () -> search.bytes() + building.bytes() + merged.bytes());
+        this.reader = new VersionReader(budget, search, building, disk);
         this.vectors = new VersionVectors(reader);
     }
 
@@ -403,10 +405,37 @@ public final class GraphVersions {
         }
     }
 
-    /** Counts the memory of a version, even if it is evicted, until the result is run. */
-    public Runnable hold(GraphId graph, GraphVersion version) {
-        underLock(() -> cache.hold(graph, version));
-        return () -> underLock(() -> cache.release(version));
+    /**
+     * A query, transaction or unread result that keeps a version in memory.
+     *
+     * @param account {@linkplain FairShare#account of a tenant}
+     * @param end asks it to release the version soon. It runs under a lock, and must not block.
+     */
+    public record Holder(String account, Optional<Runnable> end) {
+        /** Work of the node, of which there is little, and which is not ended. */
+        public static final Holder NODE = new Holder("", Optional.empty());
+    }
+
+    /**
+     * Counts the memory of a version, even if it is evicted, until the result is run. If held
+     * versions exhaust the budget, {@link VersionCache} ends some of their holders.
+     */
+    public Runnable hold(GraphId graph, GraphVersion version, Holder holder) {
+        underLock(() -> cache.hold(graph, version, holder));
+        return () -> underLock(() -> cache.release(version, holder));
+    }
+
+    /**
+     * Keeps a tenant from taking versions faster than its ended holders release theirs.
+     *
+     * @throws HedgerowException OVERLOADED
+     */
+    public void requireRoom(String account) {
+        if (cache.isEnding(FairShare.tenant(account))) {
+            throw HedgerowException.of(
+                    Failure.OVERLOADED,
+                    "Open transactions and unread results of this tenant hold too many old versions of graphs, and the oldest are being ended: try again");
+        }
     }
 
     /**

@@ -20,6 +20,7 @@ final class MergedVersions {
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<Key, MergedVersion> kept;
+    private volatile long bytes;
 
     /**
      * @param bytes for all results together; a larger one is not kept
@@ -67,10 +68,22 @@ final class MergedVersions {
 
     void put(GraphId graph, MergeRequest request, MergedVersion result) {
         kept.put(Key.of(graph, request), result);
+        count();
+    }
+
+    private void count() {
+        bytes = kept.asMap().values().stream().mapToLong(MergedVersion::bytes).sum();
+    }
+
+    /** What the results need besides the versions of their targets. */
+    long bytes() {
+        return bytes;
     }
 
     /** Drops the results whose target version is no longer in memory. */
     void retain(Predicate<GraphVersion> inMemory) {
-        kept.asMap().values().removeIf(each -> !inMemory.test(each.base()));
+        if (kept.asMap().values().removeIf(each -> !inMemory.test(each.base()))) {
+            count();
+        }
     }
 }

@@ -1,10 +1,13 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.columns.GraphVersions.Holder;
 import dev.hedgerow.columns.chunk.ChunkLedger;
 import dev.hedgerow.graph.Commit.Lineage;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,8 +15,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +35,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>All versions together exceed the budget.
  * </ul>
  *
- * <p>The last two evict in LRU order. A version that a query holds counts until it is released,
- * whether it is cached or not.
+ * <p>The last two evict in LRU order. A version that a query, a transaction or an unread result
+ * holds counts until it is released, whether it is cached or not.
+ *
+ * <p>When the budget is exhausted, holders are charged for what only they keep alive. Versions that
+ * are no longer cached may then have half of the budget, and all held ones a quarter more than the
+ * budget. Beyond that, the tenant and then the account that has most loses its oldest version: its
+ * holders are ended, like PostgreSQL's "snapshot too old".
  */
 final class VersionCache {
     /** A version is cheap if deriving it costs at most this much: a few milliseconds. */
@@ -56,7 +68,21 @@ final class VersionCache {
     /** The cached versions of all graphs, the least recently used first. */
     private final LinkedHashSet<Entry> order = new LinkedHashSet<>();
 
+    /** The versions that have holders, the one that is held longest first. */
+    private final LinkedHashSet<Entry> held = new LinkedHashSet<>();
+
+    /**
+     * By tenant, the number of versions whose holders were ended, and have not released them yet.
+     */
+    private final Map<String, Integer> ending = new ConcurrentHashMap<>();
+
     private long bytes;
+
+    /** What these versions will free. */
+    private volatile long endingBytes;
+
+    /** The bytes that versions have added since their holders were last charged. */
+    private long uncharged;
 
     /** The versions of one graph. */
     private static final class Family {
@@ -88,12 +114,27 @@ final class VersionCache {
         /** Whether it was used for anything but the head of its branch. */
         private boolean shared;
 
-        private int holders;
+        private final List<Holder> holders = new ArrayList<>(1);
+
+        /** What only this version keeps alive, as of the last measurement. */
+        private long own;
+
+        /** The tenant of its holders, once they were ended. */
+        private @Nullable String endedOf;
 
         Entry(Family family, GraphVersion version, ChunkLedger.Charge charge) {
             this.family = family;
             this.version = version;
             this.charge = charge;
+        }
+
+        /** That of its first holder. */
+        String account() {
+            return holders.getFirst().account();
+        }
+
+        String tenant() {
+            return FairShare.tenant(account());
         }
 
         long branch() {
@@ -236,6 +277,7 @@ final class VersionCache {
             entry = new Entry(family, version, family.ledger.add(version.tables()::measure));
             entry.indexes = indexes;
             bytes += family.ledger.bytes() - before;
+            uncharged += family.ledger.bytes() - before;
             charged.put(version, entry);
         }
         return entry;
@@ -261,19 +303,112 @@ final class VersionCache {
     }
 
     private void evictOldest() {
-        while (bytes + others.getAsLong() > budget) {
+        if (excess() <= 0) {
+            return;
+        }
+        // A measurement costs as much as the versions did, so it waits until they have grown.
+        boolean measures = uncharged > budget / BUDGET_SHARE;
+        if (measures) {
+            uncharged = 0;
+            List<Entry> uncached = measured(each -> !order.contains(each));
+            end(uncached, uncached.stream().mapToLong(each -> each.own).sum() - budget / 2);
+        }
+        while (excess() > 0) {
             Entry victim = first(order, _ -> true);
             if (victim == null) {
-                return;
+                break;
             }
             evict(victim);
         }
+        if (measures && excess() > budget / 4) {
+            end(
+                    measured(each -> order.isEmpty() || !each.equals(order.getLast())),
+                    excess() - budget / 4);
+        }
+    }
+
+    private long excess() {
+        return bytes - endingBytes + others.getAsLong() - budget;
+    }
+
+    /**
+     * Measures what each of some held versions would free if they were released in this order, by
+     * taking them out of the ledger.
+     */
+    private List<Entry> measured(Predicate<Entry> condition) {
+        List<Entry> some =
+                held.stream()
+                        .filter(each ->
+                                each.endedOf == null
+                                        && each.holders.stream()
+                                                .allMatch(holder -> holder.end().isPresent()))
+                        .filter(condition)
+                        .toList();
+        // Those that are ending go first, or what they share with others would count for nobody.
+        List<Entry> all =
+                Stream.concat(held.stream().filter(each -> each.endedOf != null), some.stream())
+                        .toList();
+        for (Entry each : all) {
+            long before = each.family.ledger.bytes();
+            each.family.ledger.remove(each.charge);
+            long freed = before - each.family.ledger.bytes();
+            bytes -= freed;
+            each.own = each.endedOf == null ? freed : each.own;
+        }
+        for (Entry each : all) {
+            long before = each.family.ledger.bytes();
+            each.charge = each.family.ledger.add(each.version.tables()::measure);
+            bytes += each.family.ledger.bytes() - before;
+        }
+        return some;
+    }
+
+    /** Ends holders of these versions until that frees so many bytes. */
+    private void end(List<Entry> candidates, long wanted) {
+        var left = new ArrayList<>(candidates);
+        for (long freed = 0; freed < wanted && !left.isEmpty(); ) {
+            Entry victim = ofGreediest(ofGreediest(left, Entry::tenant), Entry::account).getFirst();
+            left.remove(victim);
+            freed += victim.own;
+            addEnding(victim.own);
+            victim.endedOf = victim.tenant();
+            ending.merge(victim.tenant(), 1, Integer::sum);
+            victim.holders.forEach(holder -> holder.end().ifPresent(Runnable::run));
+            // Nobody else gets it, so that it is gone with these holders.
+            if (order.contains(victim)) {
+                evict(victim);
+            }
+        }
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock, and read without it
+    private void addEnding(long more) {
+        endingBytes += more;
+    }
+
+    private static List<Entry> ofGreediest(List<Entry> entries, Function<Entry, String> owner) {
+        return entries.stream()
+                .collect(Collectors.groupingBy(owner, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .max(
+                        Comparator.comparingLong(
+                                same -> same.stream().mapToLong(each -> each.own).sum()))
+                .orElseThrow();
+    }
+
+    /**
+     * Whether a tenant's ended holders pile up, because they are slow to release their versions. It
+     * needs no lock.
+     */
+    boolean isEnding(String tenant) {
+        return endingBytes > budget / 4 && ending.getOrDefault(tenant, 0) > 1;
     }
 
     /** The most recently used version stays, and evicting one that is held would free nothing. */
     private @Nullable Entry first(Iterable<Entry> entries, Predicate<Entry> condition) {
         for (Entry each : entries) {
-            if (each.holders == 0 && !each.equals(order.getLast()) && condition.test(each)) {
+            if (each.holders.isEmpty() && !each.equals(order.getLast()) && condition.test(each)) {
                 return each;
             }
         }
@@ -288,7 +423,7 @@ final class VersionCache {
     }
 
     private void dischargeIfUnused(Entry entry) {
-        if (entry.holders > 0 || order.contains(entry)) {
+        if (!entry.holders.isEmpty() || order.contains(entry)) {
             return;
         }
         ChunkLedger ledger = entry.family.ledger;
@@ -314,14 +449,27 @@ final class VersionCache {
     }
 
     /** Counts a version until it is released as often as it was held. */
-    void hold(GraphId graph, GraphVersion version) {
-        charge(graph, version).holders++;
+    void hold(GraphId graph, GraphVersion version, Holder holder) {
+        Entry entry = charge(graph, version);
+        entry.holders.add(holder);
+        held.add(entry);
+        if (entry.endedOf != null) {
+            holder.end().ifPresent(Runnable::run);
+        }
         evictOldest();
     }
 
-    void release(GraphVersion version) {
+    void release(GraphVersion version, Holder holder) {
         Entry entry = Objects.requireNonNull(charged.get(version));
-        entry.holders--;
+        entry.holders.remove(holder);
+        if (entry.holders.isEmpty()) {
+            held.remove(entry);
+            if (entry.endedOf != null) {
+                ending.computeIfPresent(entry.endedOf, (_, count) -> count == 1 ? null : count - 1);
+                addEnding(-entry.own);
+                entry.endedOf = null;
+            }
+        }
         if (order.contains(entry) && entry.indexes != version.tables().builtIndexes()) {
             recharge(entry);
             evictCheap(entry);

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -419,7 +420,7 @@ class DerivedVersionsTest {
         GraphVersion version = get(ViewAddress.MAIN);
         long bytes = versions.bytes();
 
-        Runnable release = versions.hold(graph.id(), version);
+        Runnable release = versions.hold(graph.id(), version, GraphVersions.Holder.NODE);
         versions.drop(graph.id());
         long held = versions.bytes();
         release.run();
@@ -429,12 +430,38 @@ class DerivedVersionsTest {
     }
 
     @Test
+    void holdersOfOldVersionsAreEndedByTenantWhenTheBudgetIsExhausted() {
+        versions = new GraphVersions(environment.clock(), 8 << 20);
+        var ended = new ArrayList<String>();
+        var releases = new HashMap<String, Runnable>();
+        for (int round = 0; round < 40; round++) {
+            String text = "%04d".formatted(round).repeat(500);
+            write("main", IntStream.range(0, 200).mapToObj(id -> item(id, text + id)).toList());
+            String account = round == 0 ? "quiet/app" : "greedy/t" + round;
+            releases.put(
+                    account,
+                    versions.hold(
+                            graph.id(),
+                            get(ViewAddress.MAIN),
+                            new GraphVersions.Holder(
+                                    account, Optional.of(() -> ended.add(account)))));
+            ended.stream().map(releases::remove).filter(Objects::nonNull).forEach(Runnable::run);
+            assertThat(versions.bytes()).isLessThan(9 << 20);
+        }
+
+        assertThat(ended).hasSizeBetween(15, 35).allMatch(account -> account.startsWith("greedy/"));
+        releases.values().forEach(Runnable::run);
+        versions.drop(graph.id());
+        assertThat(versions.bytes()).isZero();
+    }
+
+    @Test
     void indexCountsWhenAQueryHasBuiltIt() {
         write("main", IntStream.range(0, 2_000).mapToObj(id -> item(id, "a")).toList());
         GraphVersion version = get(ViewAddress.MAIN);
         long bytes = versions.bytes();
 
-        Runnable release = versions.hold(graph.id(), version);
+        Runnable release = versions.hold(graph.id(), version, GraphVersions.Holder.NODE);
         var _ =
                 version.data()
                         .nodes(_ -> true)

@@ -3,6 +3,7 @@ package dev.hedgerow.database;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.Objects;
@@ -40,8 +41,8 @@ public record DatabaseOptions(
      */
     public static final DatabaseOptions DEFAULT =
             new DatabaseOptions(
-                    Math.max(GRAPH_BYTES_MIN, Runtime.getRuntime().maxMemory() / 4),
-                    Runtime.getRuntime().maxMemory() / 8,
+                    Math.max(GRAPH_BYTES_MIN, HeapBudget.heap() / 4),
+                    HeapBudget.heap() / 8,
                     Runtime.getRuntime().availableProcessors(),
                     TIMEOUT_MAX,
                     "embedded",

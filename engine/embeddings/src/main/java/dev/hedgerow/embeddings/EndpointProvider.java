@@ -3,6 +3,7 @@ package dev.hedgerow.embeddings;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.net.URI;
@@ -15,11 +16,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,8 +47,7 @@ final class EndpointProvider implements Provider {
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(Duration.ofSeconds(10))
                     .build();
-    private final Semaphore requests = new Semaphore(REQUESTS_MAX);
-    private final Map<String, Integer> byOwner = new ConcurrentHashMap<>();
+    private final FairShare requests = new FairShare(REQUESTS_MAX, OWNER_REQUESTS_MAX);
 
     EndpointProvider(ModelSettings settings, Clock clock) {
         this.settings = settings;
@@ -62,20 +59,17 @@ final class EndpointProvider implements Provider {
         if (purpose == Model.Purpose.STORED_TEXT) {
             return ask(texts, purpose, account);
         }
-        boolean isAdmitted =
-                byOwner.merge(account.owner(), 1, Integer::sum) <= OWNER_REQUESTS_MAX
-                        && requests.tryAcquire();
+        requests.take(account.owner(), 1)
+                .ifPresent(refusal -> {
+                    throw new ProviderFailure(
+                            Failure.OVERLOADED,
+                            "Too many of the %d requests of %s to its endpoint are running. Try again."
+                                    .formatted(refusal.limit(), refusal.whose()));
+                });
         try {
-            if (!isAdmitted) {
-                throw new ProviderFailure(
-                        Failure.OVERLOADED,
-                        "%d requests to its endpoint are running, or %d of this token. Try again."
-                                .formatted(REQUESTS_MAX, OWNER_REQUESTS_MAX));
-            }
             return ask(texts, purpose, account);
         } finally {
-            byOwner.computeIfPresent(account.owner(), (_, count) -> count == 1 ? null : count - 1);
-            requests.release(isAdmitted ? 1 : 0);
+            requests.give(account.owner(), 1);
         }
     }
 

@@ -68,7 +68,7 @@ final class Batches implements PreparedQuery.Transactions {
         long begun = clock.nanos();
         return executor.transactions()
                 .scheduler()
-                .runWithoutSlot(
+                .runBorrowing(
                         call.control().job(),
                         account -> {
                             PreparedQuery.Remainder rest =

@@ -17,6 +17,7 @@ import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.schema.Schema;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,10 @@ public final class GraphTransaction implements AutoCloseable {
     private final Options options;
     private final WorkScheduler.Job job;
     private final Optional<RunningQueries.Entry> entry;
+
+    /** Release the versions of the results that the client has not read yet. */
+    private final Set<Runnable> unread = new LinkedHashSet<>();
+
     private @Nullable Workspace workspace;
     private @Nullable Schema pending;
     private Optional<CommitTimestamp> committed = Optional.empty();
@@ -126,7 +131,7 @@ public final class GraphTransaction implements AutoCloseable {
         this.graph = graph;
         this.at = at;
         this.options = options;
-        this.job = new WorkScheduler.Job(options.owner());
+        this.job = new WorkScheduler.Job(options.owner(), options.cancellation());
         this.entry =
                 options.behaviors().contains(Behavior.LISTED_WHILE_RUNNING)
                         ? Optional.empty()
@@ -200,6 +205,25 @@ public final class GraphTransaction implements AutoCloseable {
      * @throws HedgerowException those of {@link #answer}; LOCKED after a minute's wait for a lock
      */
     public QueryStream run(QueryRequest request, WriteAccess access) {
+        QueryStream stream = begin(request, access);
+        if (entry.isEmpty()) {
+            // The rows of a request are sent at once, and its execution holds the version.
+            return stream;
+        }
+        Runnable release =
+                executor.transactions().versions().hold(graph.id(), stream.version(), job.holder());
+        unread.add(release);
+        return stream.then(() -> {
+            if (unread.remove(release)) {
+                release.run();
+            }
+        });
+    }
+
+    private QueryStream begin(QueryRequest request, WriteAccess access) {
+        if (entry.isPresent()) {
+            executor.transactions().versions().requireRoom(job.owner());
+        }
         Call call = call(request);
         QueryExecutor.Plan plan =
                 executor.admitAndPlan(call, each -> withPending(version(each), each.account()));
@@ -328,6 +352,8 @@ public final class GraphTransaction implements AutoCloseable {
     @Override
     public void close() {
         entry.ifPresent(RunningQueries.Entry::end);
+        unread.forEach(Runnable::run);
+        unread.clear();
         if (workspace != null) {
             workspace.close();
             workspace = null;

@@ -5,6 +5,7 @@ import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.columns.SchemaValues;
 import dev.hedgerow.columns.VersionStatistics;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -62,6 +64,8 @@ public final class Queries {
     public static final String EMBED = EmbedOperation.KIND;
 
     public static final String VECTORS = EmbedOperation.TARGET;
+
+    private static final Duration PREVIEW_MAX = Duration.ofMinutes(15);
 
     private final Graphs graphs;
     private final Operations operations;
@@ -419,9 +423,58 @@ public final class Queries {
         return scheduler.run(owner, "", clock.deadline(timeout), work);
     }
 
-    /** Runs work like {@link #admit}, but without a CPU slot, because it mostly waits for I/O. */
+    /**
+     * Runs work like {@link #admit} that also waits for I/O and locks. It takes turns with queries
+     * at its checkpoints.
+     */
     public <T> T withMemory(String owner, Function<ResourceAccount, T> work) {
-        return scheduler.runWithoutSlot(new WorkScheduler.Job(owner), work);
+        return scheduler.runBorrowing(new WorkScheduler.Job(owner), work);
+    }
+
+    /**
+     * Work on a graph that is no query, as {@link #running} lists it.
+     *
+     * @param title such as {@code preview of a merge}
+     * @param isPreview whether it has a deadline, because nothing is lost if it ends
+     */
+    public record Task(
+            Origin origin, String owner, GraphId graph, String title, boolean isPreview) {}
+
+    /**
+     * Runs work like {@link #withMemory}, as the {@linkplain ResourceAccount#current current}
+     * account, and lists it so that it can be cancelled.
+     *
+     * @throws HedgerowException CANCELLED; DEADLINE_EXCEEDED for a preview after 15 minutes
+     */
+    public <T> T run(Task task, Supplier<T> work) {
+        var cancellation = new Cancellation();
+        Deadline deadline = clock.deadline(PREVIEW_MAX);
+        Runnable check =
+                () -> {
+                    if (cancellation.isRequested()) {
+                        throw HedgerowException.of(
+                                Failure.CANCELLED,
+                                "The %s was cancelled; nothing was written"
+                                        .formatted(task.title()));
+                    }
+                    if (task.isPreview() && deadline.passed(clock)) {
+                        throw HedgerowException.of(
+                                Failure.DEADLINE_EXCEEDED,
+                                "The %s did not end within %d minutes: preview fewer rows"
+                                        .formatted(task.title(), PREVIEW_MAX.toMinutes()));
+                    }
+                };
+        return running.during(
+                task.origin().tenant(),
+                task.origin().actor(),
+                task.owner(),
+                task.graph(),
+                "// " + task.title(),
+                cancellation,
+                () ->
+                        withMemory(
+                                task.owner(),
+                                account -> new StoppableAccount(account, check).bind(work)));
     }
 
     /**
@@ -557,5 +610,12 @@ public final class Queries {
     /** Caps the working memory of each token at the supplied bytes, unless they are 0. */
     public void limitMemory(LongSupplier bytes) {
         scheduler.cap(bytes);
+    }
+
+    /**
+     * Lets a tenant use all working memory only while the supplier says that it is the only one.
+     */
+    public void shareByTenant(BooleanSupplier hasOneTenant) {
+        scheduler.shareByTenant(hasOneTenant);
     }
 }

@@ -89,11 +89,12 @@ final class QueryExecutor {
     }
 
     private Call call(Graph graph, ViewAddress at, QueryRequest request) {
-        var job = new WorkScheduler.Job(request.owner());
+        var cancellation = new Cancellation();
+        var job = new WorkScheduler.Job(request.owner(), cancellation);
         var control =
                 new Call.Control(
                         deadline(request),
-                        new Cancellation(),
+                        cancellation,
                         job,
                         Optional.empty(),
                         Behavior.OF_REQUEST);
@@ -427,7 +428,7 @@ final class QueryExecutor {
             Call call, PreparedQuery query, GraphVersion version, GraphData data, RowSink rows) {
         boolean showsPlan =
                 call.has(Behavior.PLAN_AS_ROWS) && (query.isExplained() || query.isProfiled());
-        Runnable release = versions.hold(call.graph().id(), version);
+        Runnable release = versions.hold(call.graph().id(), version, call.control().job().holder());
         try {
             call.log().reads(version.commit());
             QueryLimits limits =

@@ -64,7 +64,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     private <T> T read(ResourceAccount account, Supplier<T> work) {
         account.checkpoint();
         return account.offCpu(() ->
-                scheduler.runWithoutSlot(
+                scheduler.runBorrowing(
                         new WorkScheduler.Job(call.request().owner()),
                         memory -> memory.bind(work)));
     }

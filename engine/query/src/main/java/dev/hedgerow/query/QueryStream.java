@@ -125,6 +125,21 @@ public final class QueryStream {
                 });
     }
 
+    /** The same statement, with an action after its last row. */
+    QueryStream then(Runnable sent) {
+        return new QueryStream(
+                new QueryExecutor.Plan(version, query),
+                columns,
+                answer,
+                sink -> {
+                    try {
+                        return execution.run(sink);
+                    } finally {
+                        sent.run();
+                    }
+                });
+    }
+
     /** The same statement with another whole result. */
     public QueryStream with(QueryAnswer whole) {
         return of(query, new Update.Result(whole, PreparedQuery.Summary.EMPTY, 0), () -> {});

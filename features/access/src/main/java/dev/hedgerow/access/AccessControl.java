@@ -35,10 +35,12 @@ public final class AccessControl implements Feature {
                         core, new ProviderClient(settings.providerHosts(), core.environment()));
         new OidcSignIn(core, providers, accounts).serve();
         new PasswordSignIn(core, accounts).serve();
+        var tenants = new TenantResource(core);
+        core.queries().shareByTenant(tenants::hasOneTenant);
         routes =
                 Feature.join(
                         Stream.of(
-                                new TenantResource(core).routes(),
+                                tenants.routes(),
                                 new TokenResource(core).routes(),
                                 new UserResource(core, accounts).routes(),
                                 new PolicyResource(core).routes(),

@@ -95,6 +95,19 @@ record TenantResource(Core core) {
                 tx -> requireTenant(tx, request.tenant()));
     }
 
+    /** Whether only the operator exists. A cell of a fleet cannot tell, so it assumes others. */
+    boolean hasOneTenant() {
+        if (core.cells().link().topology().isDistributed()) {
+            return false;
+        }
+        try (var now = core.store().snapshot()) {
+            return now.get(SERVICE.key("tenants")).isEmpty();
+        } catch (HedgerowException _) {
+            // The caller gets the error of the pool, which says more than that of an outage.
+            return false;
+        }
+    }
+
     static void requireTenant(Reader reader, String name) {
         if (!name.equals(AccessTokens.TENANT)
                 && reader.get(SERVICE.key("tenant", name)).isEmpty()) {

@@ -5,6 +5,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.store.Key;
@@ -202,7 +203,9 @@ public final class AccessTokens {
             }
             boolean isOwned = token.owner().isPresent();
             return new Principal(
-                    token.owner().map(AccessToken.Owner::id).orElse(token.account()),
+                    FairShare.account(
+                            token.tenant(),
+                            token.owner().map(AccessToken.Owner::id).orElse(token.account())),
                     token.actor(),
                     token.tenant(),
                     grants(rows::get, token),

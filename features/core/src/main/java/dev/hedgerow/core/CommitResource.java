@@ -102,8 +102,11 @@ public final class CommitResource {
                     RowViews.previewed(
                             graph,
                             branch,
-                            engine.charged(
-                                    principal.account(), () -> graph.previewRevertTo(revert))));
+                            engine.preview(
+                                    principal.origin(),
+                                    principal.account(),
+                                    graph,
+                                    () -> graph.previewRevertTo(revert))));
         }
         return Progress.written(
                 call,

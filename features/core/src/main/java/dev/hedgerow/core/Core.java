@@ -5,6 +5,7 @@ import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.egress.Egress;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -255,5 +257,10 @@ public final class Core {
                         new EventResource(engine, authorizer, operationResource, branches::reviews)
                                 .routes(),
                         storage.routes(checkBackup)));
+    }
+
+    /** Runs a preview for a caller; see {@link Engine#preview}. */
+    public <T> T preview(Principal principal, Graph graph, Supplier<T> work) {
+        return engine().preview(principal.origin(), principal.account(), graph, work);
     }
 }

@@ -122,7 +122,9 @@ public final class LoadResource {
                         "load",
                         open,
                         load.branch(),
-                        run -> charged(principal, open, load, run::progress, write).orThrow());
+                        run ->
+                                charged(principal, open, load, Optional.of(run::progress), write)
+                                        .orThrow());
         engine.queries()
                 .warmAfterLoad(open, load.branch(), committed, load.progress()::buildsColumns);
         return RowViews.written(open, load.branch(), committed);
@@ -132,32 +134,45 @@ public final class LoadResource {
     public WriteResult preview(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
         return RowViews.previewed(
-                open, load.branch(), charged(principal, open, load, _ -> {}, open::previewLoad));
+                open,
+                load.branch(),
+                charged(principal, open, load, Optional.empty(), open::previewLoad));
     }
 
     /**
      * Runs a load with working memory for its buffers. They grow with the input until they spill,
      * and a token can have a few such loads.
+     *
+     * @param read receives the progress of the load's operation; empty for a preview
      */
     private <T> T charged(
             Principal principal,
             Graph graph,
             Load load,
-            LongConsumer read,
+            Optional<LongConsumer> read,
             Function<LoadRequest, T> work) {
         Queries queries = engine.queries();
         long max = Math.min(LOAD_BYTES_MAX, queries.load().share() / LARGE_LOADS);
-        return queries.withMemory(
-                principal.account(),
-                account -> {
-                    var progress = new Charge(account, max, read, load.progress());
+        return queries.run(
+                new Queries.Task(
+                        principal.origin(),
+                        principal.account(),
+                        graph.id(),
+                        read.isEmpty() ? "preview" : "load",
+                        read.isEmpty()),
+                () -> {
+                    var progress =
+                            new Charge(
+                                    ResourceAccount.current(),
+                                    max,
+                                    read.orElse(_ -> {}),
+                                    load.progress());
                     if (load.sources().stream().map(RowSource::name).anyMatch(Parquet::isNamed)) {
                         // The size of such a file says nothing about that of its rows.
                         progress.reserve(max);
                     }
                     try {
-                        return account.bind(
-                                () -> work.apply(request(principal, graph, load, progress)));
+                        return work.apply(request(principal, graph, load, progress));
                     } finally {
                         // A source can hold memory of the account.
                         load.sources().forEach(RowSource::close);
@@ -194,12 +209,14 @@ public final class LoadResource {
         @Override
         public void at(long rows, long bytes) {
             reserve(Math.min(max, BUFFER_FACTOR * bytes));
+            account.checkpoint();
             operation.accept(rows);
             caller.at(rows, bytes);
         }
 
         @Override
         public void written(long rows, long total, long bytes) {
+            account.checkpoint();
             operation.accept(total);
             caller.written(rows, total, bytes);
         }

@@ -1,6 +1,7 @@
 package dev.hedgerow.core;
 
 import dev.hedgerow.kernel.Actors;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.Origin;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
  * The authenticated caller of a request. Only {@link Authorizer} draws conclusions from its grants.
  *
  * @param account whose quotas apply: a token with its sessions, or a user with all tokens and
- *     agents
+ *     agents. It {@linkplain FairShare#account names its tenant}.
  * @param actor the name in commits and operations: that of a token, of a user, or {@code USER via
  *     CLIENT}
  * @param tenant whose graphs the caller can access
@@ -73,7 +74,7 @@ public record Principal(
             String account, String actor, String tenant, Privilege privilege) {
         var grant = new Grant("", Set.of(privilege), Set.of(), Grant.ALL, Grant.ALL, Set.of());
         return new Principal(
-                account,
+                FairShare.account(tenant, account),
                 actor,
                 tenant,
                 List.of(grant),

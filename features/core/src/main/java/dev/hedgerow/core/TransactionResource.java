@@ -95,7 +95,7 @@ final class TransactionResource {
         var ofRequest = new CheckedTransaction.OfRequest(Optional.of(key), false, false);
         leased.begin(
                 key,
-                new LeasedTransactions.Owner(call.principal().tenant(), call.principal().account()),
+                call.principal().account(),
                 Duration.ofMillis(lease),
                 cancellation ->
                         new CheckedTransaction(

@@ -227,12 +227,10 @@ public final class AutomaticMerges {
         var amount =
                 new Amount(
                         all,
-                        core.engine()
-                                .charged(
-                                        author.account(),
-                                        () ->
-                                                AllowedChanges.deletions(
-                                                        graph, merge, effect, rule)));
+                        core.preview(
+                                author,
+                                graph,
+                                () -> AllowedChanges.deletions(graph, merge, effect, rule)));
         requireWithin(amount, rule.perReview(), "by it");
         return amount;
     }

@@ -30,7 +30,6 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Comparison.Versions;
-import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.stored.StoredQueryResource;
 import java.util.Comparator;
@@ -140,12 +139,10 @@ record ComparisonResource(Core core, ReviewResource reviews) {
     /** Without another first version, the target branch is read only once. */
     private Versions merged(
             Principal principal, Graph graph, Optional<ViewAddress> from, MergeRequest merge) {
-        Queries queries = core.queries();
-        return queries.withMemory(
-                principal.account(),
-                account ->
-                        account.bind(() ->
-                                queries.versions(graph, from, merge, ReviewEffects.MERGE_TIMEOUT)));
+        return core.preview(
+                principal,
+                graph,
+                () -> core.queries().versions(graph, from, merge, ReviewEffects.MERGE_TIMEOUT));
     }
 
     /**

@@ -186,8 +186,7 @@ final class MergeResource {
 
     private MergePreview preview(
             Principal principal, Graph graph, MergeRequest request, MergePreview.Page listing) {
-        return core.engine()
-                .charged(principal.account(), () -> graph.previewMerge(request, listing));
+        return core.preview(principal, graph, () -> graph.previewMerge(request, listing));
     }
 
     private static MergeRequest.Heads heads(Optional<String> from, Optional<String> into) {

@@ -32,6 +32,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ReviewIndex.Row;
@@ -61,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  * each type and kind of change, and each of its pages computes the merge.
  */
 final class ReviewChanges {
-    private static final long CACHE_BYTES = Runtime.getRuntime().maxMemory() / 12;
+    private static final long CACHE_BYTES = HeapBudget.REVIEWS.bytes();
     private static final long PAGE_BYTES = 8 << 20;
 
     private final Core core;
@@ -159,20 +160,19 @@ final class ReviewChanges {
                                             new Captions(captions),
                                             new Namesakes(core.queries(), principal, graph, target),
                                             CACHE_BYTES);
-            ReviewIndex index = turns.take(version, () -> cached(principal, version, build));
-            return core.engine()
-                    .charged(
-                            principal.account(),
-                            () -> work.apply(new Opened(index, target, source)));
+            ReviewIndex index = turns.take(version, () -> cached(principal, graph, version, build));
+            return core.preview(
+                    principal, graph, () -> work.apply(new Opened(index, target, source)));
         }
     }
 
-    private ReviewIndex cached(Principal principal, Version version, Supplier<ReviewIndex> build) {
+    private ReviewIndex cached(
+            Principal principal, Graph graph, Version version, Supplier<ReviewIndex> build) {
         ReviewIndex known = indexes.getIfPresent(version);
         if (known != null) {
             return known;
         }
-        ReviewIndex built = core.engine().charged(principal.account(), build);
+        ReviewIndex built = core.preview(principal, graph, build);
         // the source can have got a commit meanwhile
         if (built.preview().from().equals(version.from())) {
             indexes.put(version, built);

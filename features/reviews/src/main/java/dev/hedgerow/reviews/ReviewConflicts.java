@@ -70,7 +70,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
         var merge = review.merge(Map.of());
         return ReviewViews.conflicts(
                 open.entry().name(),
-                core.engine().charged(principal.account(), () -> open.previewMerge(merge, listing)),
+                core.preview(principal, open, () -> open.previewMerge(merge, listing)),
                 reviews.decisions(open, review),
                 request.page().limit());
     }

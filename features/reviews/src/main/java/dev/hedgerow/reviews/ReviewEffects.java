@@ -179,7 +179,10 @@ final class ReviewEffects {
         }
         try {
             MergePreview then =
-                    charged(principal, () -> graph.previewMerge(merge, NONE, review.intoCommit()));
+                    previewed(
+                            principal,
+                            graph,
+                            () -> graph.previewMerge(merge, NONE, review.intoCommit()));
             return then.from().equals(effect.from()) && then.digest().equals(effect.changes());
         } catch (HedgerowException e) {
             if (isRefusal(e)) {
@@ -214,8 +217,9 @@ final class ReviewEffects {
         Effect effect =
                 known.filter(each -> checked.isAbout(each) && !each.isRefused())
                         .orElseGet(() ->
-                                charged(
+                                previewed(
                                         principal,
+                                        graph,
                                         () -> unchecked(principal, graph, merge, checked.into())));
         return effect.with(
                 checked.isAbout(effect)
@@ -236,8 +240,9 @@ final class ReviewEffects {
             return heads;
         }
         try {
-            return charged(
+            return previewed(
                     principal,
+                    graph,
                     () -> {
                         Comparison.Versions versions =
                                 queries.versions(graph, Optional.empty(), merge, MERGE_TIMEOUT);
@@ -261,8 +266,11 @@ final class ReviewEffects {
         }
     }
 
-    private <T> T charged(Principal principal, Supplier<T> work) {
-        return queries.withMemory(principal.account(), account -> account.bind(work));
+    private <T> T previewed(Principal principal, Graph graph, Supplier<T> work) {
+        return queries.run(
+                new Queries.Task(
+                        principal.origin(), principal.account(), graph.id(), "preview", true),
+                work);
     }
 
     private Effect unchecked(

@@ -72,9 +72,9 @@ final class StandingBranches implements MemoryReviews {
                             Optional.empty());
             resolutions.putAll(
                     joins(
-                            core.engine()
-                                    .charged(
-                                            principal.account(),
+                            core.preview(
+                                            principal,
+                                            graph,
                                             () -> graph.previewMerge(merge, conflicts))
                                     .conflicts()));
         } catch (HedgerowException _) {
@@ -165,8 +165,7 @@ final class StandingBranches implements MemoryReviews {
 
     private static MergePreview preview(
             Core core, Principal principal, Graph graph, MergeRequest merge) {
-        return core.engine()
-                .charged(principal.account(), () -> graph.previewMerge(merge, ReviewEffects.NONE));
+        return core.preview(principal, graph, () -> graph.previewMerge(merge, ReviewEffects.NONE));
     }
 
     /** Whether a review has all that the merge of the head of its branch would do. */

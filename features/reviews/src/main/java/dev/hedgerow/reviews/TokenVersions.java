@@ -156,7 +156,7 @@ record TokenVersions(
                         MergeConflict.LISTED_MAX,
                         Optional.empty());
         MergePreview preview =
-                core.engine().charged(principal.account(), () -> graph.previewMerge(request, page));
+                core.preview(principal, graph, () -> graph.previewMerge(request, page));
         requireHead(request, preview.from());
         if (preview.counts().total() == 0
                 && preview.schemaSteps().isEmpty()

@@ -10,12 +10,12 @@ import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schemas;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** Validates what a source is to read, and finds its mapping and schema. */
@@ -23,7 +23,7 @@ final class SourcePlanner {
     private static final int TEXT_MAX = 1_000;
     private static final int PLANS_MAX = 16;
 
-    private final Semaphore plans = new Semaphore(PLANS_MAX);
+    private final FairShare plans = new FairShare(PLANS_MAX, PLANS_MAX / 2);
     private final SourceContext context;
 
     /** How changes arrive. */
@@ -77,18 +77,19 @@ final class SourcePlanner {
         require(
                 upstream.tables().isEmpty() || upstream.mapping().isEmpty(),
                 "Give either tables or a mapping");
-        if (!plans.tryAcquire()) {
-            throw HedgerowException.of(
-                    Failure.OVERLOADED,
-                    "The catalogs of %d sources are being read; try again later"
-                            .formatted(PLANS_MAX));
-        }
+        plans.take(principal.account(), 1)
+                .ifPresent(refusal -> {
+                    throw HedgerowException.of(
+                            Failure.OVERLOADED,
+                            "Too many of the %d plans of sources of %s are running; try again later"
+                                    .formatted(refusal.limit(), refusal.whose()));
+                });
         try {
             return SourceContext.isFiles(upstream.address())
                     ? planFiles(principal, upstream)
                     : planTables(upstream);
         } finally {
-            plans.release();
+            plans.give(principal.account(), 1);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.exports;
 
 import dev.hedgerow.files.ColumnSink;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
@@ -30,8 +31,7 @@ import java.util.function.LongConsumer;
  */
 public final class ExportWriter {
     /** The values of a part before encoding. */
-    private static final long PART_BYTES =
-            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 56);
+    private static final long PART_BYTES = Math.min(16 << 20, HeapBudget.buffer(14));
 
     /**
      * The heap for a byte of them, an estimate: dictionaries, pages, the file's buffer and its

@@ -42,6 +42,7 @@ public final class HttpServer implements AutoCloseable {
     private final ServerConnector connector;
     private final AdmissionControl admissionControl;
     private final ConnectionTracker connections;
+    private final Quota memory;
     private final Limits limits;
     private final Clock clock;
 
@@ -50,12 +51,14 @@ public final class HttpServer implements AutoCloseable {
             ServerConnector connector,
             AdmissionControl admissionControl,
             ConnectionTracker connections,
+            Quota memory,
             Limits limits,
             Clock clock) {
         this.server = server;
         this.connector = connector;
         this.admissionControl = admissionControl;
         this.connections = connections;
+        this.memory = memory;
         this.limits = limits;
         this.clock = clock;
     }
@@ -113,9 +116,10 @@ public final class HttpServer implements AutoCloseable {
                 new AdmissionControl(environment.clock(), limits.callsMax());
         var connections = new ConnectionTracker(limits, environment);
         connector.addBean(connections);
-        server.setHandler(
+        var handler =
                 new JettyHandler(
-                        settings, routes, environment, admissionControl, connections, meters));
+                        settings, routes, environment, admissionControl, connections, meters);
+        server.setHandler(handler);
         server.setErrorHandler(new ProtocolErrors());
         server.setStopTimeout(0);
         var httpServer =
@@ -124,10 +128,16 @@ public final class HttpServer implements AutoCloseable {
                         connector,
                         admissionControl,
                         connections,
+                        handler.memory(),
                         limits,
                         environment.clock());
         httpServer.start(settings.address());
         return httpServer;
+    }
+
+    /** The memory for the bodies and responses of all requests, which other ports share. */
+    public Quota memory() {
+        return memory;
     }
 
     private static ConnectionFactory[] protocols(

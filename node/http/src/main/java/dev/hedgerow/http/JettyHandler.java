@@ -297,4 +297,8 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         String route = "none";
         boolean disconnected;
     }
+
+    Quota memory() {
+        return memory;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.http;
 
+import dev.hedgerow.kernel.HeapBudget;
 import java.time.Duration;
 
 /**
@@ -26,10 +27,11 @@ public record Limits(
      */
     public record Bodies(
             long jsonBytesMax, long uploadBytesMax, int depthMax, int valuesMax, long memoryMax) {
-        /** 16 MiB of JSON, 64 GiB of files, 64 levels, 2 million values, a quarter of the heap. */
+        /**
+         * 16 MiB of JSON, 64 GiB of files, 64 levels, 2 million values, {@link HeapBudget#BODIES}.
+         */
         public static final Bodies DEFAULT =
-                new Bodies(
-                        16L << 20, 64L << 30, 64, 2_000_000, Runtime.getRuntime().maxMemory() / 4);
+                new Bodies(16L << 20, 64L << 30, 64, 2_000_000, HeapBudget.BODIES.bytes());
     }
 
     /**

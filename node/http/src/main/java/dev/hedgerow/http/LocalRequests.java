@@ -6,6 +6,7 @@ import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Form;
 import dev.hedgerow.core.Problems;
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -24,7 +25,13 @@ public final class LocalRequests {
 
     /** For responses while they are encoded and parsed again. Their trees need several times it. */
     private final Quota memory =
-            new Quota("tool calls", Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 24);
+            new Quota("tool calls", Integer.MAX_VALUE, HeapBudget.TOOLS.bytes());
+
+    private final Quota tenants =
+            new Quota(
+                    "the tool calls of the tenant",
+                    Integer.MAX_VALUE,
+                    HeapBudget.TOOLS.bytes() / 4 * 3);
 
     private final Routes routes;
     private final JsonBodies json = new JsonBodies(DEPTH_MAX);
@@ -40,22 +47,23 @@ public final class LocalRequests {
      * @throws HedgerowException the failure that would be a problem document
      */
     public <Q> Map<String, Object> send(
-            Endpoint<Q, ?> endpoint, Q request, Map<String, String> headers) {
+            Endpoint<Q, ?> endpoint, Q request, Map<String, String> headers, String tenant) {
         RequestFormat.Encoded encoded = new RequestFormat<>(endpoint).encode(request);
         Routes.Match.Found found = find(endpoint, encoded);
-        return object(found.route().handler().handle(call(found, encoded, headers)));
+        return object(found.route().handler().handle(call(found, encoded, headers)), tenant);
     }
 
-    private Map<String, Object> object(Reply reply) {
+    private Map<String, Object> object(Reply reply, String tenant) {
         if (reply instanceof Reply.Committed committed) {
             try {
-                return object(committed.full());
+                return object(committed.full(), tenant);
             } catch (HedgerowException _) {
-                return object(committed.brief());
+                return object(committed.brief(), tenant);
             }
         }
         try (var reservation = new Reservation()) {
             reservation.join(memory, "");
+            reservation.join(tenants, tenant);
             return json.object(
                     reply instanceof Reply.Json own
                             ? json.bytes(own.value(), reservation)

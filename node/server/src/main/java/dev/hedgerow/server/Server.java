@@ -186,7 +186,7 @@ public final class Server implements AutoCloseable {
                                         .filter(_ -> requested.isAnonymous())),
                         node(),
                         restContext,
-                        settings.limits().bodies().memoryMax(),
+                        httpServer.memory(),
                         meters,
                         world);
         bolt = Optional.of(server);

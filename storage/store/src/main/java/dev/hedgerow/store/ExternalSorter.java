@@ -4,6 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.RunStorage;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.sort.MergedRuns;
 import dev.hedgerow.store.sort.RunFiles;
 import java.nio.file.Path;
@@ -22,6 +23,11 @@ import java.util.concurrent.Executor;
 public final class ExternalSorter implements AutoCloseable {
     /** The number of runs that are merged at a time. Each needs a read buffer. */
     private static final int FAN_IN = 64;
+
+    /**
+     * Every large load, merge and difference sorts its rows, so here they take turns with queries.
+     */
+    private static final int CHECKPOINT_RECORDS = 256;
 
     private final RunStorage storage;
     private final Executor executor;
@@ -79,7 +85,9 @@ public final class ExternalSorter implements AutoCloseable {
     }
 
     public void add(byte[] key, byte[] value) {
-        count++;
+        if (++count % CHECKPOINT_RECORDS == 0) {
+            ResourceAccount.current().checkpoint();
+        }
         SortBuffer buffer = buffers.get(filling);
         if (!buffer.add(key, value)) {
             executor.execute(() -> spill(buffer));

@@ -75,6 +75,16 @@ final class BoundariesTest {
                             "the simulation runs a complete node from one seed; use kernel's Environment");
 
     @ArchTest
+    static final ArchRule EVERY_POOL_OF_THE_HEAP_IS_IN_ITS_BUDGET =
+            noClasses()
+                    .that(resideOutsideOfPackages("dev.hedgerow.bench.."))
+                    .and()
+                    .doNotHaveSimpleName("HeapBudget")
+                    .should()
+                    .callMethod(Runtime.class, "maxMemory")
+                    .because("the shares of the heap must add up; name yours in HeapBudget");
+
+    @ArchTest
     static final ArchRule ROCKSDB_IS_KNOWN_TO_THE_STORE =
             onlyIn("org.rocksdb..", "dev.hedgerow.store..", "dev.hedgerow.bench..");
 

@@ -422,11 +422,14 @@ public final class CheckedTransaction implements AutoCloseable {
     private void noteTermination() {
         if (ended == null && settings.cancellation().isRequested()) {
             ended =
-                    HedgerowException.of(
-                            Failure.CANCELLED,
-                            settings.isAutoCommit()
-                                    ? "The statement was terminated."
-                                    : "The transaction was terminated, and is rolled back.");
+                    settings.cancellation()
+                            .reason()
+                            .orElseGet(() ->
+                                    HedgerowException.of(
+                                            Failure.CANCELLED,
+                                            settings.isAutoCommit()
+                                                    ? "The statement was terminated."
+                                                    : "The transaction was terminated, and is rolled back."));
         }
     }
 
@@ -462,7 +465,9 @@ public final class CheckedTransaction implements AutoCloseable {
                     .during(work);
         } catch (HedgerowException e) {
             throw e.failure() == Failure.CANCELLED
-                    ? ended().map(reason -> explained(e, reason)).orElse(e)
+                    ? ended().or(() -> settings.cancellation().reason().map(this::reported))
+                            .map(reason -> explained(e, reason))
+                            .orElse(e)
                     : e;
         } finally {
             if (isRequest()) {

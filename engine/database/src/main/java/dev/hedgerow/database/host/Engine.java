@@ -14,6 +14,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
@@ -75,7 +76,7 @@ public final class Engine {
                 new Graphs(
                         store,
                         machine,
-                        LoadRequest.Limits.in(uploads).within(Runtime.getRuntime().maxMemory()),
+                        LoadRequest.Limits.in(uploads).within(HeapBudget.heap()),
                         new CypherExpressions(machine));
         queries = new Queries(store, graphs, operations, settings, machine);
         parts = new GraphParts(store);
@@ -186,6 +187,14 @@ public final class Engine {
         return queries.withMemory(account, memory -> memory.bind(work));
     }
 
+    /**
+     * The same for the preview of a merge, load or revert, which is listed, can be cancelled, and
+     * has a deadline.
+     */
+    public <T> T preview(Origin origin, String account, Graph graph, Supplier<T> work) {
+        return queries.run(new Queries.Task(origin, account, graph.id(), "preview", true), work);
+    }
+
     /** The newest commit for a time that is not over: the cache keeps the result of a time. */
     public ViewAddress past(Graph graph, ViewAddress address) {
         if (address instanceof ViewAddress.AtTime(String _, Instant time)
@@ -215,7 +224,15 @@ public final class Engine {
                         request.source().verb(),
                         graph,
                         request.into(),
-                        run -> charged(account, () -> graph.merge(request, run.and(progress))));
+                        run ->
+                                queries.run(
+                                        new Queries.Task(
+                                                origin,
+                                                account,
+                                                graph.id(),
+                                                request.source().verb(),
+                                                false),
+                                        () -> graph.merge(request, run.and(progress))));
         if (outcome instanceof MergeOutcome.Merged merged) {
             queries.merged(graph, request.into(), merged);
         }

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeasedTransactions {
     private static final int OPEN_MAX = 512;
-    private static final int OF_TENANT_MAX = 448;
 
     /**
      * Half of a token's default requests, so that those which wait for a lock leave room for the
@@ -49,16 +49,12 @@ public final class LeasedTransactions {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Lease> open = new HashMap<>();
     private final SequencedMap<String, Outcome> ended = new LinkedHashMap<>();
-    private final Map<String, Integer> ofAccount = new HashMap<>();
-    private final Map<String, Integer> ofTenant = new HashMap<>();
+    private final FairShare pool = new FairShare(OPEN_MAX, OF_ACCOUNT_MAX);
     private boolean isExpiring;
 
     public LeasedTransactions(Environment environment) {
         this.environment = environment;
     }
-
-    /** Whose limits a transaction counts against. */
-    public record Owner(String tenant, String account) {}
 
     /** How a transaction has ended. */
     public sealed interface Outcome {
@@ -95,33 +91,27 @@ public final class LeasedTransactions {
      */
     public void begin(
             String key,
-            Owner owner,
+            String owner,
             Duration length,
             Function<Cancellation, CheckedTransaction> begin) {
         var cancellation = new Cancellation();
         var lease = new Lease(key, owner, length, cancellation, begin.apply(cancellation));
-        boolean isAdmitted =
+        pool.take(owner, 1)
+                .ifPresent(refusal -> {
+                    lease.transaction.close();
+                    throw HedgerowException.of(
+                            Failure.OVERLOADED,
+                            "Too many of the %,d open transactions of %s are in use. End some, or try again."
+                                    .formatted(refusal.limit(), refusal.whose()));
+                });
+        var _ =
                 locked(() -> {
-                    if (open.size() >= OPEN_MAX
-                            || ofTenant.getOrDefault(owner.tenant(), 0) >= OF_TENANT_MAX
-                            || ofAccount.getOrDefault(owner.account(), 0) >= OF_ACCOUNT_MAX) {
-                        return false;
-                    }
-                    open.put(key, lease);
-                    count(owner, 1);
                     if (!isExpiring) {
                         var _ = environment.threads().start("transaction-leases", this::expire);
                         isExpiring = true;
                     }
-                    return true;
+                    return Optional.ofNullable(open.put(key, lease));
                 });
-        if (!isAdmitted) {
-            lease.transaction.close();
-            throw HedgerowException.of(
-                    Failure.OVERLOADED,
-                    "A token has at most %,d open transactions, a tenant %,d and a node %,d. End some, or try again."
-                            .formatted(OF_ACCOUNT_MAX, OF_TENANT_MAX, OPEN_MAX));
-        }
     }
 
     /**
@@ -180,13 +170,6 @@ public final class LeasedTransactions {
                         .formatted(reason));
     }
 
-    private void count(Owner owner, int change) {
-        ofTenant.merge(owner.tenant(), change, Integer::sum);
-        ofTenant.remove(owner.tenant(), 0);
-        ofAccount.merge(owner.account(), change, Integer::sum);
-        ofAccount.remove(owner.account(), 0);
-    }
-
     private Optional<Lease> find(String key) {
         return locked(() -> Optional.ofNullable(open.get(key)));
     }
@@ -235,7 +218,7 @@ public final class LeasedTransactions {
 
     private final class Lease {
         private final String key;
-        private final Owner owner;
+        private final String owner;
         private final Duration length;
         private final Cancellation cancellation;
         private final CheckedTransaction transaction;
@@ -252,7 +235,7 @@ public final class LeasedTransactions {
 
         Lease(
                 String key,
-                Owner owner,
+                String owner,
                 Duration length,
                 Cancellation cancellation,
                 CheckedTransaction transaction) {
@@ -401,7 +384,7 @@ public final class LeasedTransactions {
                         if (ended.size() > ENDED_MAX) {
                             var _ = ended.pollFirstEntry();
                         }
-                        count(owner, -1);
+                        pool.give(owner, 1);
                         return open.remove(key, this);
                     });
             transaction.close();

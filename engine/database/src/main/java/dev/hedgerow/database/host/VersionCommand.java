@@ -151,7 +151,11 @@ final class VersionCommand {
                         MergeConflict.LISTED_MAX,
                         Optional.empty());
         MergePreview preview =
-                engine.charged(call.access().account(), () -> graph.previewMerge(request, page));
+                engine.preview(
+                        call.access().origin(),
+                        call.access().account(),
+                        graph,
+                        () -> graph.previewMerge(request, page));
         if (!request.ifHeads().from().orElse(preview.from()).equals(preview.from())) {
             throw new MergeOutcome.HeadMoved(request.from(), preview.from()).failure();
         }

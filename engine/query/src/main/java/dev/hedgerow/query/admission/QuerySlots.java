@@ -3,29 +3,39 @@ package dev.hedgerow.query.admission;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * One slot for each CPU. Queries are CPU-bound on virtual threads, which are not preempted, so too
- * many would starve the rest of the node. Slots are granted round-robin across tokens, and for each
- * token across its graphs (fair queueing: Nagle, RFC 970).
+ * many would starve the rest of the node. Slots are granted round-robin across tenants, for each
+ * tenant across its tokens, and for each token across its graphs (hierarchical fair queueing:
+ * Nagle, RFC 970).
+ *
+ * <p>Loads and merges can block without giving their slot up. They only {@linkplain #borrow borrow}
+ * one, and a waiter retakes it if it is overdue, as Go's scheduler does during a system call.
  */
 final class QuerySlots {
     private static final int WAITING_MAX = 1_000;
+    private static final Duration LOAN_MAX = Duration.ofMillis(50);
 
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** By owner and graph. Whoever is served moves to the end. */
-    private final SequencedMap<String, SequencedMap<String, Deque<Waiter>>> waiting =
-            new LinkedHashMap<>();
+    private final Level waiting = new Level();
+
+    /** The oldest first. */
+    private final SequencedSet<Loan> loans = new LinkedHashSet<>();
 
     private int free;
     private volatile int waiters;
@@ -36,6 +46,56 @@ final class QuerySlots {
     private final class Waiter {
         private final Condition ready = lock.newCondition();
         private boolean admitted;
+    }
+
+    /** A slot that its holder can lose. */
+    final class Loan {
+        private final Deadline due = clock.deadline(LOAN_MAX);
+    }
+
+    /**
+     * The waiters of all, or of a tenant, a token or a graph. Whoever is served moves to the end.
+     */
+    private static final class Level {
+        private final SequencedMap<String, Level> below = new LinkedHashMap<>();
+        private final Deque<Waiter> own = new ArrayDeque<>(0);
+
+        boolean isEmpty() {
+            return below.isEmpty() && own.isEmpty();
+        }
+
+        void add(List<String> path, Waiter waiter) {
+            Level level = this;
+            for (String name : path) {
+                level = level.below.computeIfAbsent(name, _ -> new Level());
+            }
+            level.own.add(waiter);
+        }
+
+        void remove(List<String> path, Waiter waiter) {
+            if (path.isEmpty()) {
+                own.remove(waiter);
+                return;
+            }
+            below.computeIfPresent(
+                    path.getFirst(),
+                    (_, level) -> {
+                        level.remove(path.subList(1, path.size()), waiter);
+                        return level.isEmpty() ? null : level;
+                    });
+        }
+
+        Waiter poll() {
+            if (below.isEmpty()) {
+                return own.remove();
+            }
+            var next = below.pollFirstEntry();
+            Waiter waiter = next.getValue().poll();
+            if (!next.getValue().isEmpty()) {
+                below.put(next.getKey(), next.getValue());
+            }
+            return waiter;
+        }
     }
 
     QuerySlots(Clock clock, int slots) {
@@ -84,9 +144,8 @@ final class QuerySlots {
                         "%,d queries are waiting already. Try again later.".formatted(waiters));
             }
             var waiter = new Waiter();
-            waiting.computeIfAbsent(owner, _ -> new LinkedHashMap<>())
-                    .computeIfAbsent(graph, _ -> new ArrayDeque<>())
-                    .add(waiter);
+            List<String> path = List.of(FairShare.tenant(owner), owner, graph);
+            waiting.add(path, waiter);
             if (waiters == 0) {
                 progressAt = clock.nanos();
             }
@@ -94,7 +153,7 @@ final class QuerySlots {
             try {
                 await(waiter, deadline, resumes);
             } catch (RuntimeException e) {
-                abandon(owner, graph, waiter);
+                abandon(path, waiter);
                 throw e;
             }
         } finally {
@@ -116,28 +175,55 @@ final class QuerySlots {
                                 ? "The query did not end before its deadline, while it shared the CPU with others. Allow more time (timeoutMs, or --timeout), or read less data."
                                 : "The query waited for other queries until its deadline.");
             }
-            var _ = clock.await(lock, waiter.ready, deadline.left(clock));
+            if (!loans.isEmpty() && loans.getFirst().due.passed(clock)) {
+                giveBack(loans.getFirst());
+            } else {
+                // A slot can become a loan during the wait.
+                var _ =
+                        clock.await(
+                                lock,
+                                waiter.ready,
+                                deadline.min(clock.deadline(LOAN_MAX)).left(clock));
+            }
+        }
+    }
+
+    /** Waits for a slot like a query that resumes. */
+    Loan borrow(String owner, String graph, Deadline deadline) {
+        enter(owner, graph, deadline, true);
+        lock.lock();
+        try {
+            var loan = new Loan();
+            loans.add(loan);
+            return loan;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Does nothing if the slot was retaken. */
+    void giveBack(Loan loan) {
+        lock.lock();
+        try {
+            if (loans.remove(loan)) {
+                leave();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     /** A waiter that was admitted at the last moment passes its slot on. */
-    private void abandon(String owner, String graph, Waiter waiter) {
+    private void abandon(List<String> path, Waiter waiter) {
         if (waiter.admitted) {
             leave();
             return;
         }
-        waiting.computeIfPresent(
-                owner,
-                (_, graphs) -> {
-                    graphs.computeIfPresent(
-                            graph,
-                            (_, queue) -> queue.remove(waiter) && queue.isEmpty() ? null : queue);
-                    return graphs.isEmpty() ? null : graphs;
-                });
+        waiting.remove(path, waiter);
         count(-1);
     }
 
-    /** Gives the slot to the owner and graph that have waited longest for a turn. */
+    /** Gives the slot to the tenant, owner and graph that have waited longest for a turn. */
     void leave() {
         lock.lock();
         try {
@@ -145,15 +231,7 @@ final class QuerySlots {
                 free++;
                 return;
             }
-            var owner = waiting.pollFirstEntry();
-            var graph = owner.getValue().pollFirstEntry();
-            Waiter waiter = graph.getValue().remove();
-            if (!graph.getValue().isEmpty()) {
-                owner.getValue().put(graph.getKey(), graph.getValue());
-            }
-            if (!owner.getValue().isEmpty()) {
-                waiting.put(owner.getKey(), owner.getValue());
-            }
+            Waiter waiter = waiting.poll();
             count(-1);
             progressAt = clock.nanos();
             waiter.admitted = true;

@@ -1,10 +1,14 @@
 package dev.hedgerow.query.admission;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.columns.GraphVersions;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -12,15 +16,20 @@ import dev.hedgerow.kernel.Threads;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.QueryLoad;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs work in time slices of the {@link QuerySlots}, with memory from the {@link MemoryPool}. */
+/**
+ * Runs work in time slices of the {@link QuerySlots}, with working memory from a {@link FairShare}.
+ */
 public final class WorkScheduler {
     private static final long SLICE_NANOS = Duration.ofMillis(10).toNanos();
 
@@ -37,9 +46,19 @@ public final class WorkScheduler {
     private final Tracer tracer;
     private final LongAdder helpers = new LongAdder();
     private final QuerySlots slots;
-    private final MemoryPool pool;
+    private final long bytes;
+    private final FairShare pool;
 
     private final SpillFiles spills;
+
+    /**
+     * The account through which this thread takes its turns, so that nested work never waits for
+     * its own slot.
+     */
+    private final ScopedValue<Account> turns = ScopedValue.newInstance();
+
+    private volatile LongSupplier cap = () -> 0;
+    private volatile BooleanSupplier hasOneTenant = () -> true;
 
     /**
      * @param bytes the working memory of all owners together
@@ -50,7 +69,8 @@ public final class WorkScheduler {
         this.threads = environment.threads();
         this.tracer = environment.tracer();
         this.slots = new QuerySlots(clock, slots);
-        this.pool = new MemoryPool(bytes);
+        this.bytes = bytes;
+        this.pool = new FairShare(bytes, this::share, () -> hasOneTenant.getAsBoolean());
     }
 
     /**
@@ -71,13 +91,30 @@ public final class WorkScheduler {
      */
     public static final class Job {
         private final String owner;
+        private final Cancellation cancellation;
         private final AtomicLong taken = new AtomicLong();
 
         /**
-         * @param owner the token that it counts against
+         * @param owner the {@linkplain FairShare#account account} that it counts against
          */
         public Job(String owner) {
+            this(owner, new Cancellation());
+        }
+
+        public Job(String owner, Cancellation cancellation) {
             this.owner = owner;
+            this.cancellation = cancellation;
+        }
+
+        /** The job as the holder of versions, which can be ended to free them. */
+        public GraphVersions.Holder holder() {
+            return new GraphVersions.Holder(
+                    owner,
+                    Optional.of(() ->
+                            cancellation.request(
+                                    HedgerowException.of(
+                                            Failure.TRANSACTION_CONFLICT,
+                                            "The transaction was ended, because the node needs the memory of the old version of the graph that it reads. Run it again, and end transactions and read results sooner."))));
         }
 
         public String owner() {
@@ -88,8 +125,11 @@ public final class WorkScheduler {
     /** Runs one part of a job. */
     public <T extends @Nullable Object> T run(
             Job job, String graph, Deadline deadline, Function<ResourceAccount, T> work) {
+        if (turns.isBound() && turns.get().borrows) {
+            turns.get().leave();
+        }
         var account = new Account(job, graph, deadline);
-        return run(
+        return inTurns(
                 tracer.stage(
                         "admission",
                         () -> {
@@ -97,6 +137,11 @@ public final class WorkScheduler {
                             return account;
                         }),
                 work);
+    }
+
+    private <T extends @Nullable Object> T inTurns(
+            Account account, Function<ResourceAccount, T> work) {
+        return ScopedValue.where(turns, account).call(() -> run(account, work));
     }
 
     /**
@@ -116,10 +161,19 @@ public final class WorkScheduler {
                         });
     }
 
-    /** Runs work that mostly waits for I/O: it takes memory from the pool, and no slot. */
-    public <T extends @Nullable Object> T runWithoutSlot(
-            Job job, Function<ResourceAccount, T> work) {
-        return run(lease(job), work);
+    /**
+     * Runs work that also waits for I/O, locks and other work, without saying when. It begins
+     * without a slot, and borrows one at a checkpoint once it has lasted a time slice.
+     */
+    public <T extends @Nullable Object> T runBorrowing(Job job, Function<ResourceAccount, T> work) {
+        var account = new Account(job, "", clock.deadline(FOREVER));
+        if (turns.isBound() && (turns.get().hasSlot || turns.get().borrows)) {
+            account.outer = turns.get();
+            return run(account, work);
+        }
+        account.borrows = true;
+        account.sliceBegan = clock.nanos();
+        return inTurns(account, work);
     }
 
     /** Memory from the pool that outlasts a call, until it is closed. */
@@ -140,7 +194,7 @@ public final class WorkScheduler {
      * @throws HedgerowException OVERLOADED
      */
     public Runnable retain(String owner, long bytes) {
-        pool.take(owner, bytes);
+        take(owner, bytes);
         return () -> pool.give(owner, bytes);
     }
 
@@ -165,12 +219,31 @@ public final class WorkScheduler {
 
     /** The most bytes of one owner. */
     public long share() {
-        return pool.share();
+        long most = cap.getAsLong();
+        return most == 0 ? bytes / 2 : Math.min(most, bytes / 2);
+    }
+
+    private void take(String owner, long more) {
+        pool.take(owner, more)
+                .ifPresent(refusal -> {
+                    throw HedgerowException.of(
+                            Failure.OVERLOADED,
+                            "Other queries, transactions, imports and projections hold the %,d MiB of working memory of %s: try again when they have ended, or cancel them"
+                                    .formatted(refusal.limit() >> 20, refusal.whose()),
+                            Map.of("memoryMax", refusal.limit()));
+                });
+    }
+
+    /**
+     * Keeps a part of the memory for other tenants, unless the supplier says that there are none.
+     */
+    public void shareByTenant(BooleanSupplier isAlone) {
+        hasOneTenant = isAlone;
     }
 
     /** Lowers {@link #share} while the supplier returns more than 0. */
     public void cap(LongSupplier bytes) {
-        pool.cap(bytes);
+        cap = bytes;
     }
 
     public QueryLoad load() {
@@ -203,6 +276,12 @@ public final class WorkScheduler {
         private final String graph;
         private final Deadline deadline;
         private boolean hasSlot;
+        private boolean borrows;
+
+        /** Whose turns it uses, if it is a part of other work. */
+        private @Nullable Account outer;
+
+        private QuerySlots.@Nullable Loan loan;
 
         /** Whether it has used up a time slice. Shorter work is not worth a second thread. */
         private boolean isLong;
@@ -228,6 +307,9 @@ public final class WorkScheduler {
             if (hasSlot) {
                 hasSlot = false;
                 slots.leave();
+            } else if (loan != null) {
+                slots.giveBack(loan);
+                loan = null;
             }
         }
 
@@ -252,16 +334,16 @@ public final class WorkScheduler {
 
         @Override
         public void reserve(long bytes) {
-            if (bytes > pool.share() - needed) {
-                throw ResourceAccount.exceeded(pool.share());
+            if (bytes > share() - needed) {
+                throw ResourceAccount.exceeded(share());
             }
             long missing = needed + bytes - STEP_BYTES - taken;
             if (missing > 0) {
                 long more = Math.ceilDiv(missing, STEP_BYTES) * STEP_BYTES;
-                if (job.taken.get() + more > pool.share()) {
-                    throw ResourceAccount.exceeded(pool.share());
+                if (job.taken.get() + more > share()) {
+                    throw ResourceAccount.exceeded(share());
                 }
-                pool.take(owner, more);
+                take(owner, more);
                 job.taken.addAndGet(more);
                 taken += more;
             }
@@ -280,7 +362,18 @@ public final class WorkScheduler {
         @Override
         @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
         public void checkpoint() {
-            if (!hasSlot || clock.nanos() - sliceBegan < SLICE_NANOS) {
+            if (outer != null) {
+                outer.checkpoint();
+                return;
+            }
+            if (!(hasSlot || borrows) || clock.nanos() - sliceBegan < SLICE_NANOS) {
+                return;
+            }
+            if (borrows) {
+                leave();
+                Thread.yield();
+                loan = slots.borrow(owner, graph, deadline);
+                sliceBegan = clock.nanos();
                 return;
             }
             isLong = true;
@@ -323,12 +416,15 @@ public final class WorkScheduler {
 
         @Override
         public <T extends @Nullable Object> T offCpu(Supplier<T> work) {
-            if (!hasSlot) {
-                return work.get();
+            if (outer != null) {
+                return outer.offCpu(work);
             }
+            boolean hadSlot = hasSlot;
             leave();
             T result = work.get();
-            enter(true);
+            if (hadSlot) {
+                enter(true);
+            }
             return result;
         }
     }

@@ -132,7 +132,8 @@ public final class EmbedOperation implements OperationType<EmbedOperation.Reques
         try {
             Graph graph = context.graphs().open(new GraphId(request.graph()));
             GraphVersion version = context.version(graph, ViewAddress.parse(request.at()));
-            Runnable release = context.versions().hold(graph.id(), version);
+            Runnable release =
+                    context.versions().hold(graph.id(), version, GraphVersions.Holder.NODE);
             try {
                 return new EmbeddingRun(context, graph, version, steps.progress()).run();
             } finally {

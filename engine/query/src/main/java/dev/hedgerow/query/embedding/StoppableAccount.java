@@ -17,6 +17,11 @@ public record StoppableAccount(ResourceAccount account, Runnable check) implemen
     }
 
     @Override
+    public String owner() {
+        return account.owner();
+    }
+
+    @Override
     public void checkpoint() {
         check.run();
         account.checkpoint();

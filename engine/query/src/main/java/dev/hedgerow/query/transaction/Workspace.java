@@ -59,6 +59,7 @@ public final class Workspace implements AutoCloseable {
     private final boolean isSerializable;
     private final LockTable.Owner locks;
     private final WorkScheduler.Lease memory;
+    private final GraphVersions.Holder holder;
     private final List<ReadSet> reads = new ArrayList<>();
 
     private WriteSet writes = new WriteSet();
@@ -115,6 +116,7 @@ public final class Workspace implements AutoCloseable {
         this.isSerializable = isSerializable;
         this.claims = graph.uniqueClaims();
         this.memory = shared.scheduler().lease(job);
+        this.holder = job.holder();
         this.locks = shared.locks().open(this.branch, job);
     }
 
@@ -161,7 +163,7 @@ public final class Workspace implements AutoCloseable {
 
     private GraphVersion use(GraphVersion next) {
         if (!next.equals(version)) {
-            Runnable release = shared.versions().hold(graph.id(), next);
+            Runnable release = shared.versions().hold(graph.id(), next, holder);
             releaseVersion.run();
             releaseVersion = release;
             version = next;

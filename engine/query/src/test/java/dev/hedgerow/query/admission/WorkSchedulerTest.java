@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,22 @@ class WorkSchedulerTest {
 
     @Test
     void slotsGoRoundTheTokensAndThenRoundTheirGraphs() {
+        assertThat(served(List.of("a1", "a1", "a2", "a3", "b1")))
+                .containsExactly("a1", "b1", "a2", "a3", "a1");
+        assertThat(scheduler.stalled()).isZero();
+    }
+
+    @Test
+    void slotsGoRoundTheTenantsFirst() {
+        assertThat(served(List.of("x/a1", "x/b1", "x/c1", "y/a1", "y/a2")))
+                .containsExactly("x/a1", "y/a1", "x/b1", "y/a2", "x/c1");
+    }
+
+    /**
+     * The order in which waiters run. The last character of a name is the graph, and the rest its
+     * owner.
+     */
+    private List<String> served(List<String> names) {
         List<String> order = new CopyOnWriteArrayList<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var _ =
@@ -53,11 +70,11 @@ class WorkSchedulerTest {
                             "",
                             minute(),
                             _ -> {
-                                for (String name : List.of("a1", "a1", "a2", "a3", "b1")) {
+                                for (String name : names) {
                                     int before = scheduler.waiting();
                                     threads.execute(() ->
                                             scheduler.run(
-                                                    name.substring(0, 1),
+                                                    name.substring(0, name.length() - 1),
                                                     name,
                                                     minute(),
                                                     _ -> order.add(name)));
@@ -70,8 +87,74 @@ class WorkSchedulerTest {
                             });
         }
 
-        assertThat(order).containsExactly("a1", "b1", "a2", "a3", "a1");
-        assertThat(scheduler.stalled()).isZero();
+        return order;
+    }
+
+    @Test
+    void loadWaitsForItsTurnWhileAQueryHasTheSlot() {
+        var isDone = new AtomicBoolean();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var _ =
+                    scheduler.run(
+                            "a",
+                            "",
+                            minute(),
+                            _ -> {
+                                threads.execute(() ->
+                                        scheduler.runBorrowing(
+                                                new WorkScheduler.Job("b"),
+                                                load -> {
+                                                    while (!isDone.get()) {
+                                                        load.checkpoint();
+                                                    }
+                                                    return true;
+                                                }));
+                                Deadline patience = clock.deadline(Duration.ofSeconds(30));
+                                while (scheduler.waiting() == 0 && !patience.passed(clock)) {
+                                    Thread.onSpinWait();
+                                }
+                                int waiting = scheduler.waiting();
+                                isDone.set(true);
+                                return assertThat(waiting).isOne();
+                            });
+        }
+    }
+
+    /** Passes checkpoints for longer than a time slice. */
+    private boolean compute(ResourceAccount account) {
+        for (Deadline end = clock.deadline(Duration.ofMillis(25)); !end.passed(clock); ) {
+            account.checkpoint();
+        }
+        return true;
+    }
+
+    @Test
+    void slotOfALoadThatBlocksIsRetaken() {
+        var _ =
+                scheduler.runBorrowing(
+                        new WorkScheduler.Job("a"),
+                        load -> {
+                            var _ = compute(load);
+                            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                                return CompletableFuture.supplyAsync(
+                                                () -> scheduler.run("b", "", minute(), _ -> true),
+                                                threads)
+                                        .join();
+                            }
+                        });
+        // The slot exists once again, and not twice.
+        workThatWaitsUntilItsDeadlineLeavesTheQueue();
+    }
+
+    @Test
+    void loadOfAnImportUsesTheSlotOfTheImport() {
+        boolean hasEnded =
+                scheduler.run(
+                        "a",
+                        "",
+                        minute(),
+                        _ -> scheduler.runBorrowing(new WorkScheduler.Job("a"), this::compute));
+        assertThat(hasEnded).isTrue();
     }
 
     @Test
@@ -99,7 +182,7 @@ class WorkSchedulerTest {
 
     private void holding(String owner, long bytes, Runnable meanwhile) {
         var _ =
-                scheduler.runWithoutSlot(
+                scheduler.runBorrowing(
                         new WorkScheduler.Job(owner),
                         account -> {
                             account.reserve(bytes);

@@ -3,12 +3,12 @@ package dev.hedgerow.reviews.imports;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +33,7 @@ final class ImportFolders {
 
     private static final int OWNED_MAX = 4;
 
-    /**
-     * A token whose imports are all running gets more until the node has this many. The rest is for
-     * other tokens.
-     */
+    /** A token whose imports are all running gets more, up to this many. */
     private static final int RUNNING_MAX = 16;
 
     private static final int ALL_MAX = 32;
@@ -50,6 +47,8 @@ final class ImportFolders {
 
     /** The oldest one first. */
     private final Map<Key, ImportFolder> folders = new LinkedHashMap<>();
+
+    private final FairShare pool = new FairShare(ALL_MAX, RUNNING_MAX);
 
     private record Key(String token, String id) {}
 
@@ -85,11 +84,14 @@ final class ImportFolders {
                             .findFirst();
             if (own.size() >= OWNED_MAX && idle.isPresent()) {
                 replaced.add(folders.remove(idle.get()));
-            } else if (folders.size() >= (own.size() >= OWNED_MAX ? RUNNING_MAX : ALL_MAX)) {
-                throw HedgerowException.of(
-                        Failure.OVERLOADED,
-                        "The node has %d imports already: try again later"
-                                .formatted(folders.size()));
+            } else {
+                pool.take(token, 1)
+                        .ifPresent(refusal -> {
+                            throw HedgerowException.of(
+                                    Failure.OVERLOADED,
+                                    "Too many of the %d imports of %s are under way: try again later"
+                                            .formatted(refusal.limit(), refusal.whose()));
+                        });
             }
             if (folders.isEmpty()) {
                 var _ = environment.threads().start("imports", this::endIdle);
@@ -127,6 +129,7 @@ final class ImportFolders {
         lock.lock();
         try {
             ended = folders.remove(new Key(token, id));
+            pool.give(token, ended == null ? 0 : 1);
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -144,11 +147,12 @@ final class ImportFolders {
             lock.lock();
             try {
                 var _ = clock.await(lock, changed, CHECK);
-                for (Iterator<ImportFolder> all = folders.values().iterator(); all.hasNext(); ) {
-                    ImportFolder folder = all.next();
-                    if (folder.isLeft(IDLE_MAX)) {
+                for (var all = folders.entrySet().iterator(); all.hasNext(); ) {
+                    var each = all.next();
+                    if (each.getValue().isLeft(IDLE_MAX)) {
+                        idle.add(each.getValue());
+                        pool.give(each.getKey().token(), 1);
                         all.remove();
-                        idle.add(folder);
                     }
                 }
                 continues = !folders.isEmpty();

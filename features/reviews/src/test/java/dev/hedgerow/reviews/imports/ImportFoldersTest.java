@@ -88,11 +88,11 @@ class ImportFoldersTest {
             for (int i = 0; i < 16; i++) {
                 var _ = folders.open("first", "" + i, () -> true);
             }
-            for (int i = 0; i < 4; i++) {
+            for (int i = 0; i < 5; i++) {
                 var _ = folders.open("second", "" + i, () -> true);
             }
 
-            assertThatThrownBy(() -> folders.open("second", "4", () -> true))
+            assertThatThrownBy(() -> folders.open("second", "5", () -> true))
                     .hasMessageContaining("try again later");
             assertThat(folders.open("third", "0", () -> true)).isNotNull();
         });

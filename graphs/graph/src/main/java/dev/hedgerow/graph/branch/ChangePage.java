@@ -6,6 +6,7 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangePage {
     /** A page with a limit ends early, after about this many bytes of values. */
-    private static final long BYTES_MAX = Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 64);
+    private static final long BYTES_MAX = Math.min(8 << 20, HeapBudget.buffer(16));
 
     private final Selection selection;
     private final Optional<Key> after;

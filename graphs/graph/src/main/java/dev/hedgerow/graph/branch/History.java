@@ -16,6 +16,7 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -45,7 +46,7 @@ public final class History {
     public static final int KEYS_MAX = 250_000;
 
     /** The feed lists the rows of a commit up to this size: about 25 MB with the default heap. */
-    private static final long LISTED_BYTES = Runtime.getRuntime().maxMemory() / 40;
+    private static final long LISTED_BYTES = HeapBudget.buffer(10);
 
     private final GraphContext graphContext;
 

@@ -16,6 +16,7 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
@@ -38,7 +39,7 @@ final class BulkMerge {
     /** The maximum number of attempts. A merge starts again if its branches change. */
     private static final int ATTEMPTS = 3;
 
-    private static final int BUFFER_SHARE = 32;
+    private static final int BUFFER_SHARE = 8;
 
     private final GraphContext graphContext;
 
@@ -149,10 +150,7 @@ final class BulkMerge {
     private Result run(
             MergeInputs sides, Wanted wanted, BulkLoadSink target, MergeRequest.Progress progress) {
         // the sorters spill, so this limits the number of a token's large merges
-        long buffers =
-                Math.min(
-                        graphContext.loads().partBytes(),
-                        Runtime.getRuntime().maxMemory() / BUFFER_SHARE);
+        long buffers = Math.min(graphContext.loads().partBytes(), HeapBudget.buffer(BUFFER_SHARE));
         ResourceAccount.current().reserve(buffers);
         try {
             return decide(sides, wanted, target, progress);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,7 @@ public final class MergePlan {
     private final RowMapper rowMapper;
     private final MergeSchemas schemas;
     private final ThreeWayMerge threeWayMerge;
+    private final LongConsumer memory;
     private final KeptEdges keptEdges;
     private final Map<Ref, RowVersions> versions = new LinkedHashMap<>();
 
@@ -54,7 +56,9 @@ public final class MergePlan {
             ChangeSet changeSet,
             ChangeSetReader ours,
             ThreeWayMerge threeWayMerge,
-            long bytesMax) {
+            long bytesMax,
+            LongConsumer memory) {
+        this.memory = memory;
         this.sides = sides;
         this.base = sides.base();
         this.theirs = sides.theirs();
@@ -166,6 +170,7 @@ public final class MergePlan {
         if (room < 0) {
             throw new TooLarge();
         }
+        memory.accept(bytes);
     }
 
     /**

@@ -19,6 +19,7 @@ import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.RowMemory;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
@@ -27,6 +28,7 @@ import dev.hedgerow.graph.write.ChangeSetReader;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -48,7 +51,7 @@ public final class Merger {
     private static final int KEYS_MAX = 100_000;
 
     /** The same in bytes, because keys can be long and the heap small. */
-    private static final long KEY_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
+    private static final long KEY_BYTES_MAX = HeapBudget.buffer(8);
 
     /** The objects around the values of a key. */
     private static final int KEY_BYTES = 250;
@@ -64,15 +67,18 @@ public final class Merger {
     /**
      * The different keys of a walk over changed keys.
      *
+     * @param memory receives their size
      * @throws TooLarge if they are too many for one transaction
      */
-    static Set<Ref> changedKeys(Predicate<Predicate<Ref>> walk) {
+    static Set<Ref> changedKeys(Predicate<Predicate<Ref>> walk, LongConsumer memory) {
         var keys = new LinkedHashSet<Ref>();
         long[] bytes = {0};
         BooleanSupplier fits = () -> keys.size() <= KEYS_MAX && bytes[0] <= KEY_BYTES_MAX;
         var _ =
                 walk.test(ref -> {
-                    bytes[0] += keys.add(ref) ? KEY_BYTES + Sizes.of(ref.tuple()) : 0;
+                    long more = keys.add(ref) ? KEY_BYTES + Sizes.of(ref.tuple()) : 0;
+                    memory.accept(more);
+                    bytes[0] += more;
                     return fits.getAsBoolean();
                 });
         if (!fits.getAsBoolean()) {
@@ -126,8 +132,9 @@ public final class Merger {
 
     /** See {@code Graph.changedBySource}. */
     public Set<EntityKey> changedBySource(MergeRequest request) {
-        try (var inputs = new BranchMergeInputs(graphContext, request)) {
-            return changedKeys(inputs.source()::eachChanged).stream()
+        try (var inputs = new BranchMergeInputs(graphContext, request);
+                var memory = new RowMemory()) {
+            return changedKeys(inputs.source()::eachChanged, memory).stream()
                     .filter(inputs.states()::differsInTheirs)
                     .map(inputs.rows()::key)
                     .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -152,11 +159,12 @@ public final class Merger {
             MergePreview.Page listing,
             Optional<CommitTimestamp> at) {
         var attempt = new Attempt(tx, request, listing, Target.past(tx, graphContext, request, at));
-        try (var changes = new PreviewedChanges(graphContext, attempt.sides, listing)) {
+        try (var changes = new PreviewedChanges(graphContext, attempt.sides, listing);
+                var memory = new RowMemory()) {
             if (changes.readsWholeTypes()) {
                 throw new TooLarge();
             }
-            attempt.plan();
+            attempt.plan(memory);
             attempt.check();
             for (ChangeSet.StagedEntity entry : attempt.changeSet.all()) {
                 if (entry.isChanged()) {
@@ -197,6 +205,12 @@ public final class Merger {
     }
 
     private MergeCommit.Result merge(Transaction tx, MergeRequest request) {
+        try (var memory = new RowMemory()) {
+            return merge(tx, request, memory);
+        }
+    }
+
+    private MergeCommit.Result merge(Transaction tx, MergeRequest request, LongConsumer memory) {
         var attempt =
                 new Attempt(
                         tx,
@@ -204,7 +218,7 @@ public final class Merger {
                         MergePreview.Page.FIRST,
                         Target.present(tx, graphContext, request));
         MergeCommit.checkHeads(attempt.ours, attempt.source.theirs(), request);
-        if (!attempt.source.needsCommit(attempt.plan().size()) && attempt.isEmpty()) {
+        if (!attempt.source.needsCommit(attempt.plan(memory).size()) && attempt.isEmpty()) {
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), attempt.into, tx);
             throw new MergeAborted(new MergeOutcome.UpToDate(now.head()));
         }
@@ -300,10 +314,10 @@ public final class Merger {
         }
 
         /** Fills the change set. Returns the changes of the other branch, empty if it has none. */
-        Set<Ref> plan() {
-            Set<Ref> changed = changedKeys(source::eachChanged);
+        Set<Ref> plan(LongConsumer memory) {
+            Set<Ref> changed = changedKeys(source::eachChanged, memory);
             long bytesMax = graphContext.loads().transactionBytes();
-            var plan = new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax);
+            var plan = new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax, memory);
             // A read of the head through the transaction would conflict with every writer.
             CommitTimestamp head = BranchOverlay.snapshot(graphContext.id(), into, tx).head();
             boolean isUnmoved =

@@ -15,6 +15,7 @@ import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
@@ -181,6 +182,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
 
     private void compare(
             Ref ref, @Nullable Map<Integer, Object> old, @Nullable Map<Integer, Object> now) {
+        ResourceAccount.current().checkpoint();
         Map<String, Object> removed = parts(before, ref, old);
         Map<String, Object> added = parts(after, ref, now);
         removed.entrySet().removeIf(part -> added.remove(part.getKey(), part.getValue()));

@@ -13,8 +13,8 @@ import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
-import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.RowMemory;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSetCommit;
@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -173,7 +172,7 @@ public final class Reversion {
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), branch, tx);
             earlier.checkIsIn(now, request.branch());
-            Set<Ref> changed = Merger.changedKeys(more -> earlier.eachChangedSince(now, more));
+
             MergeRequest merge = merge(request);
             var sides =
                     new MergeSides(
@@ -182,13 +181,20 @@ public final class Reversion {
                             earlier.rows(),
                             schemas,
                             Optional.empty());
-            new MergePlan(
-                            sides,
-                            changeSet,
-                            reader,
-                            new ThreeWayMerge(sides, merge, violations, MergePreview.Page.FIRST),
-                            graphContext.loads().transactionBytes())
-                    .apply(changed, false);
+            try (var memory = new RowMemory()) {
+                new MergePlan(
+                                sides,
+                                changeSet,
+                                reader,
+                                new ThreeWayMerge(
+                                        sides, merge, violations, MergePreview.Page.FIRST),
+                                graphContext.loads().transactionBytes(),
+                                memory)
+                        .apply(
+                                Merger.changedKeys(
+                                        more -> earlier.eachChangedSince(now, more), memory),
+                                false);
+            }
         }
 
         private ChangeSetCommit checked() {

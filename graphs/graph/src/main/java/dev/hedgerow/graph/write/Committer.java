@@ -14,13 +14,13 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.RowMemory;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
@@ -160,7 +160,7 @@ public final class Committer {
                         overtaken.set(new BranchKeys(graphContext.id(), branch.number()));
                     }
                     endPause(tx, branch, pause);
-                    try (var memory = new ReadMemory()) {
+                    try (var memory = new RowMemory()) {
                         return attempt(tx, branch, request, typed, memory);
                     }
                 };
@@ -181,33 +181,6 @@ public final class Committer {
                 pauseIfLong.run();
             }
             throw e;
-        }
-    }
-
-    /** The stored rows that one attempt holds, as working memory of the current request. */
-    private static final class ReadMemory implements LongConsumer, AutoCloseable {
-        /** Most commits read less, and need no reservation. */
-        private static final int STEP = 256 << 10;
-
-        private final ResourceAccount account = ResourceAccount.current();
-        private long reserved;
-        private long unreserved;
-
-        @Override
-        public void accept(long bytes) {
-            unreserved += bytes;
-            if (unreserved > STEP) {
-                account.reserve(unreserved);
-                reserved += unreserved;
-                unreserved = 0;
-            }
-        }
-
-        @Override
-        public void close() {
-            if (reserved > 0) {
-                account.release(reserved);
-            }
         }
     }
 

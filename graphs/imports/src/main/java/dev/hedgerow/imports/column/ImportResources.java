@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.ResourceAccount;
 
 /**
@@ -13,7 +14,7 @@ public final class ImportResources {
     public static ResourceAccount account() {
         ResourceAccount current = ResourceAccount.current();
         return current.equals(ResourceAccount.UNLIMITED)
-                ? ResourceAccount.upTo(Runtime.getRuntime().maxMemory() / 4)
+                ? ResourceAccount.upTo(HeapBudget.WORKING.bytes())
                 : current;
     }
 }

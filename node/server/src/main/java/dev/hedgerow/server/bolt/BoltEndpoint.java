@@ -11,6 +11,7 @@ import dev.hedgerow.server.rest.RestContext;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -25,17 +26,19 @@ public final class BoltEndpoint {
      * Starts the server.
      *
      * @param rest has the quotas of tokens and tenants
-     * @param memory for the messages and buffered rows of all connections
+     * @param memory for the bodies of REST, and for the messages and buffered rows of all
+     *     connections
      * @throws dev.hedgerow.kernel.HedgerowException INVALID_CONFIGURATION if the port is in use
      */
     public static BoltServer open(
             BoltServer.Settings settings,
             Node node,
             RestContext rest,
-            long memory,
+            Quota memory,
             MeterRegistry meters,
             Environment environment) {
-        var own = new Quota("the node", Integer.MAX_VALUE, memory);
+        // It limits nothing, and measures the part that Bolt has.
+        var own = new Quota("Bolt", Integer.MAX_VALUE, Long.MAX_VALUE);
         Map<Kind, Timer> timers = new ConcurrentHashMap<>();
         BoltServer.Observer observer =
                 (request, status, took) ->
@@ -47,7 +50,7 @@ public final class BoltEndpoint {
                         settings,
                         node.core(),
                         node.membership(),
-                        principal -> admit(principal, own, rest),
+                        principal -> admit(principal, List.of(memory, own), rest),
                         observer,
                         environment);
         Gauge.builder("hedgerow.bolt.connections", server::connections)
@@ -70,10 +73,11 @@ public final class BoltEndpoint {
                 .register(meters);
     }
 
-    private static Admission.Ticket admit(Principal principal, Quota own, RestContext rest) {
+    private static Admission.Ticket admit(
+            Principal principal, List<Quota> ofNode, RestContext rest) {
         var reservation = new Reservation();
         try {
-            reservation.join(own, "");
+            ofNode.forEach(each -> reservation.join(each, ""));
             rest.charge(reservation, principal);
         } catch (RuntimeException e) {
             reservation.close();

@@ -103,7 +103,7 @@ record ToolCall(
 
     /** Returns the JSON object of the response, from which a tool selects what fits its answer. */
     <Q> Map<String, Object> send(Endpoint<Q, ?> endpoint, Q request) {
-        return requests.send(endpoint, request, headers());
+        return requests.send(endpoint, request, headers(), caller.principal().tenant());
     }
 
     private Map<String, String> headers() {

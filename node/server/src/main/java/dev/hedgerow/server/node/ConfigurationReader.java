@@ -223,7 +223,7 @@ public final class ConfigurationReader {
 
     private NodeConfiguration.QuerySettings queries(Path data) {
         return new NodeConfiguration.QuerySettings(
-                number(NodeOption.QUERY_MEMORY, 1, 90),
+                number(NodeOption.QUERY_MEMORY, 1, 50),
                 Duration.ofMillis(number(NodeOption.SLOW_QUERY_MS, 0, 3_600_000)),
                 new EgressReader(this, data)
                         .folders(NodeOption.CSV_FOLDERS, list(NodeOption.CSV_FOLDERS)),

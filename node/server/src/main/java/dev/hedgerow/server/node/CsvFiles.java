@@ -6,6 +6,7 @@ import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.FilterInputStream;
@@ -21,7 +22,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ final class CsvFiles implements CsvSource {
     private final List<Path> folders;
     private final AllowedLocations allowed;
     private final AllowedHosts hosts;
-    private final AtomicInteger open = new AtomicInteger();
+    private final FairShare open = new FairShare(OPEN_MAX, OPEN_MAX / 2);
 
     /**
      * @param hosts see {@link AllowedHosts}
@@ -153,6 +153,7 @@ final class CsvFiles implements CsvSource {
         private Iterator<List<@Nullable String>> records = Collections.emptyIterator();
         private long reserved;
         private long recordBytes;
+        private boolean isCounted;
         private boolean isClosed;
 
         OpenFile(URI uri, ResourceAccount account) {
@@ -161,11 +162,14 @@ final class CsvFiles implements CsvSource {
         }
 
         void begin() throws IOException {
-            if (open.incrementAndGet() > OPEN_MAX) {
-                throw HedgerowException.of(
-                        Failure.OVERLOADED,
-                        "Queries are reading %d CSV files. Try again later.".formatted(OPEN_MAX));
-            }
+            open.take(account.owner(), 1)
+                    .ifPresent(refusal -> {
+                        throw HedgerowException.of(
+                                Failure.OVERLOADED,
+                                "Queries are reading too many of the %d CSV files of %s. Try again later."
+                                        .formatted(refusal.limit(), refusal.whose()));
+                    });
+            isCounted = true;
             count(0);
             bytes =
                     uri.getScheme().equals("file")
@@ -237,7 +241,7 @@ final class CsvFiles implements CsvSource {
                 return;
             }
             isClosed = true;
-            open.decrementAndGet();
+            open.give(account.owner(), isCounted ? 1 : 0);
             account.release(reserved);
             records = Collections.emptyIterator();
             try {

@@ -24,6 +24,7 @@ import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.cell.CellClient;
@@ -50,9 +51,6 @@ public final class Node implements AutoCloseable {
 
     private static final String DEPOSED =
             "A newer process has joined as this instance; this one is rejected from now on";
-
-    /** The share of the heap that one query can use. */
-    private static final int WORKING_SHARE = 4;
 
     private final Optional<Cluster> cluster;
     private final StartupStore store;
@@ -211,11 +209,13 @@ public final class Node implements AutoCloseable {
     }
 
     private Queries.Settings settings(NodeConfiguration configuration, Path files) {
-        long heap = Runtime.getRuntime().maxMemory();
+        long percent = HeapBudget.heap() / 100;
+        // What the graphs get beyond their default is taken from the working memory.
+        int more = Math.max(0, configuration.queries().memory() - HeapBudget.GRAPHS.percent());
         return new Queries.Settings(
-                heap / 100 * configuration.queries().memory(),
+                percent * configuration.queries().memory(),
                 Optional.of(files.resolve("snapshots")),
-                heap / WORKING_SHARE,
+                HeapBudget.WORKING.bytes() - percent * more,
                 Runtime.getRuntime().availableProcessors(),
                 configuration.queries().slow(),
                 new CsvFiles(
@@ -237,7 +237,7 @@ public final class Node implements AutoCloseable {
     }
 
     private InstanceSpec spec(NodeConfiguration configuration, String address) {
-        var runtime = Runtime.getRuntime();
+
         if (cells.link().topology().isDistributed()
                 && Membership.isWildcard(configuration.cell().advertised(address))) {
             throw HedgerowException.of(
@@ -252,7 +252,7 @@ public final class Node implements AutoCloseable {
                 new Capacity(
                         tier.slots(),
                         configuration.data().toFile().getUsableSpace(),
-                        runtime.maxMemory()),
+                        HeapBudget.heap()),
                 Map.of());
     }
 

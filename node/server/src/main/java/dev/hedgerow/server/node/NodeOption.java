@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.kernel.HeapBudget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -126,9 +127,9 @@ public enum NodeOption {
             "The number of operations that run at the same time, for example schema changes."),
     QUERY_MEMORY(
             "query-memory",
-            "40",
-            "1 to 90",
-            "The share of the heap for graphs that queries read, in percent. Graphs that need more are read from files."),
+            String.valueOf(HeapBudget.GRAPHS.percent()),
+            "1 to 50",
+            "The share of the heap for graphs that queries read, in percent. Graphs that need more are read from files. What it has beyond the default is taken from the working memory."),
     SLOW_QUERY_MS(
             "slow-query-ms",
             "1000",
@@ -288,7 +289,7 @@ public enum NodeOption {
             "90",
             "1 to 100",
             "The share of the memory for REST bodies, Bolt messages and large responses that a tenant can use, in "
-                    + "percent. This memory is a quarter of the heap."),
+                    + "percent. This memory is 16 percent of the heap."),
     TOKEN_GRAPHS(
             "token-graphs",
             "10000",
