@@ -122,11 +122,8 @@ def open_edges(
 
 
 def stored(rows: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Nodes or edges as an open graph stores them."""
-    return [
-        row | {"id": row["id"] or str(uuid.uuid4()), "properties": _stored(row["properties"])}
-        for row in rows
-    ]
+    """Nodes or edges as an open graph stores them. The server chooses the ids that edges lack."""
+    return [row | {"properties": _stored(row["properties"])} for row in rows]
 
 
 def _labels(attributes: Mapping[str, Any], default: str) -> list[str]:

@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
@@ -40,6 +41,7 @@ public final class CypherExpressions implements Schemas.Expressions {
             new TablesGraph(
                     new GraphTables(
                             new Schema(0, 1, List.of(), List.of(), List.of()),
+                            new HashKey(0, 0),
                             List.of(),
                             List.of()),
                     SearchIndexes.OfGraph.NONE);

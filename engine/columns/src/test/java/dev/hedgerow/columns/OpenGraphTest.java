@@ -15,20 +15,15 @@ import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.files.JsonLines;
-import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowWriter;
-import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
-import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.ForwardingStore;
@@ -43,14 +38,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -207,30 +199,6 @@ class OpenGraphTest {
             var _ = open.run("main", "MATCH (n:K) DELETE n");
             assertThat(ids.add(one("main", merge.formatted("1")))).isTrue();
         }
-    }
-
-    @Test
-    void numericIdsAreUniqueAlthoughTheHashesOfAllIdsCollide() {
-        List<Row> rows =
-                LongStream.range(0, 300)
-                        .<Row>mapToObj(i ->
-                                new Row.NodeRow(
-                                        new SourceLocation("test", 1),
-                                        RowOperation.INSERT,
-                                        OpenRow.NODE,
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Map.of("id", new UUID(i, i).toString())))
-                        .toList();
-        var _ = open.graph().write(WriteRequest.of("main", rows, "ann")).orThrow();
-
-        assertThat(one("main", "MATCH (n) WHERE 0 <= id(n) < 2 ^ 53 RETURN count(DISTINCT id(n))"))
-                .isEqualTo(300L);
-        assertThat(
-                        one(
-                                "main",
-                                "MATCH (n) WITH n, id(n) AS i MATCH (m) WHERE id(m) = i RETURN sum(CASE WHEN m = n THEN 1 ELSE 1000 END)"))
-                .isEqualTo(300L);
     }
 
     @Test

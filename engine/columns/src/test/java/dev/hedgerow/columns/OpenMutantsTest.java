@@ -46,7 +46,6 @@ final class OpenMutantsTest {
             textBlock =
                     """
                     cachedPlanFindsALabelAndAPropertyThatWereCreatedLater | columns.open.OpenRelationships | private record Member( | public boolean leadsOnlyTo(GraphData.NodeSet ends, Direction way) { return members.isEmpty(); } private record Member(
-                    numericIdsAreUniqueAlthoughTheHashesOfAllIdsCollide | columns.open.OpenTable | return yields ? | return false ?
                     scanOfALabelConflictsWithANodeThatIsCreatedDuringItsCommit | graph.write.LabelConflicts | for (List<String> scope : scopes) | for (List<String> scope : Set.<List<String>>of())
                     """)
     void testFailsWithoutItsProtection(
@@ -71,6 +70,25 @@ final class OpenMutantsTest {
         assertThat(
                         new Mutant("graph.write." + type, before, after)
                                 .run(PremisesTest.class, test, folder))
+                .containsInstanceOf(AssertionError.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    open.OpenTable | return yields ? | return false ?
+                    read.NumericIds | return yields ? | return false ?
+                    """)
+    void collisionTestFailsWithoutItsProtection(
+            String type, String before, String after, @TempDir Path folder) throws Exception {
+        assertThat(
+                        new Mutant("columns." + type, before, after)
+                                .run(
+                                        NumericIdsTest.class,
+                                        "nodesWithOneHashHaveDifferentButAmbiguousIds",
+                                        folder))
                 .containsInstanceOf(AssertionError.class);
     }
 }

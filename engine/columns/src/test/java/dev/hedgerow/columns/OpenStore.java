@@ -13,10 +13,12 @@ import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,17 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
                                         "default", name, Schemas.OPEN + rules, "open.pg", "ann")),
                 versions,
                 environment);
+    }
+
+    /** Creates a graph whose secret key is 0, for which tests know collisions. */
+    static Graph withKeyZero(Store store, String name, String schema) {
+        Graph graph =
+                new Graphs(store, Environment.system())
+                        .create(new CreateGraph("default", name, schema, "g.pg", "ann"));
+        return store.transact(tx -> {
+            tx.put(GraphKeys.hashKey(graph.id()), Tuple.of(0, 0));
+            return graph;
+        });
     }
 
     public GraphVersion version(String branch) {

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
@@ -101,37 +100,38 @@ final class ScanTest {
     @Test
     void endsAreFoundWithConsecutiveSparseAndCollidingKeys() {
         Graph graph =
-                new Graphs(store, environment)
-                        .create(
-                                new CreateGraph(
-                                        "default",
-                                        "g",
-                                        """
-                                        node Serial { k: I64 @key }
-                                        node Sparse { k: I64 @key }
-                                        node Text { k: String @key }
-                                        edge A: Serial -> Sparse { }
-                                        edge B: Sparse -> Text { }
-                                        """,
-                                        "g.pg",
-                                        "ann"));
+                OpenStore.withKeyZero(
+                        store,
+                        "g",
+                        """
+                        node Serial { k: I64 @key }
+                        node Sparse { k: I64 @key }
+                        node Text { k: String @key }
+                        edge A: Serial -> Sparse { }
+                        edge B: Sparse -> Text { }
+                        """);
         var typed =
                 new OpenStore(
                         store,
                         graph,
                         new GraphVersions(environment.clock(), 16 << 20),
                         environment);
-        assertThat(Hashes.key(List.of("Aa"))).isEqualTo(Hashes.key(List.of("BB")));
+        HashKey secret =
+                graph.hashKey().derived(graph.schema("main").node("Text").orElseThrow().number());
+        assertThat((int) Hashes.value(secret, "k119014"))
+                .isEqualTo((int) Hashes.value(secret, "k52584"));
         var _ =
                 typed.run(
                         "main",
-                        "UNWIND [[-1, 5, 'BB'], [0, 2, 'c'], [1, 3, 'Aa']] AS r CREATE (:Serial {k: r[0]})-[:A]->(:Sparse {k: r[1]})-[:B]->(:Text {k: r[2]})");
+                        "UNWIND [[-1, 5, 'k52584'], [0, 2, 'c'], [1, 3, 'k119014']] AS r CREATE (:Serial {k: r[0]})-[:A]->(:Sparse {k: r[1]})-[:B]->(:Text {k: r[2]})");
         assertThat(
                         restarted(typed, 16 << 20, "files")
                                 .run(
                                         "main",
                                         "MATCH (a)-[:A]->(b)-[:B]->(c) RETURN a.k, b.k, c.k ORDER BY a.k"))
                 .containsExactly(
-                        List.of(-1L, 5L, "BB"), List.of(0L, 2L, "c"), List.of(1L, 3L, "Aa"));
+                        List.of(-1L, 5L, "k52584"),
+                        List.of(0L, 2L, "c"),
+                        List.of(1L, 3L, "k119014"));
     }
 }

@@ -37,6 +37,14 @@ public interface EntityReader {
         return node;
     }
 
+    /**
+     * Whether the id of another node has the same hash. Then the {@code id()} of either can have
+     * meant the other one in an earlier version.
+     */
+    default boolean hasAmbiguousId(long node) {
+        return false;
+    }
+
     /** The value of {@code id()} for a relationship; see {@link #numericNodeId}. */
     default long numericRelationshipId(long relationship) {
         return relationship;

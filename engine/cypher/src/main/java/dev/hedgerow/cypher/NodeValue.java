@@ -39,6 +39,11 @@ public final class NodeValue {
         return graph.numericNodeId(number);
     }
 
+    /** See {@link EntityReader#hasAmbiguousId}. */
+    public boolean hasAmbiguousId() {
+        return graph.hasAmbiguousId(number);
+    }
+
     public Set<String> labels() {
         return graph.labels(number);
     }

@@ -25,6 +25,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,9 @@ final class GraphDataScienceTest {
     @TempDir Path folder;
     private final AtomicLong skipped = new AtomicLong();
     private Database db;
+
+    /** The thread whose random numbers are 0. */
+    private volatile @Nullable Thread predictable;
 
     /** The machine's clock, whose monotonic time a test can put forward. */
     private record SkippingClock(Clock machine, AtomicLong skipped) implements Clock {
@@ -85,7 +89,10 @@ final class GraphDataScienceTest {
                                 new Environment(
                                         new SkippingClock(machine.clock(), skipped),
                                         machine.threads(),
-                                        machine.random())));
+                                        () ->
+                                                Thread.currentThread().equals(predictable)
+                                                        ? 0
+                                                        : machine.random().nextLong())));
     }
 
     @AfterEach
@@ -438,5 +445,19 @@ final class GraphDataScienceTest {
                 .isEqualTo("[[6, %s]]", !drops);
         session.run("CALL gds.graph.drop('g', false)");
         assertThat(held()).isZero();
+    }
+
+    /** The last two keys have one hash if the graph's secret key is 0. */
+    @Test
+    void writeRefusesAnIdThatAnotherNodeHasTakenByChance() {
+        predictable = Thread.currentThread();
+        Session session = db.createGraph("g", SCHEMA);
+        predictable = null;
+        session.run("CREATE (:P {k: 1})-[:R {w: 1.0}]->(:P {k: 781176599571054})");
+        session.run(PROJECT + "RETURN 1");
+        session.run("CREATE (:P {k: 1868216422166261})");
+
+        assertThatThrownBy(() -> session.run(LEIDEN + "RETURN 1"))
+                .hasMessageContainingAll("177521669268802", "ambiguous", "Nothing was written");
     }
 }

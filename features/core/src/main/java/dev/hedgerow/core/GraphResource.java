@@ -274,7 +274,8 @@ public final class GraphResource {
 
     private Reply dump(Call call, OfGraph request) {
         Principal principal = call.principal();
-        Graph open = authorizer.graph(principal, Privilege.ADMINISTER, DUMP_GRAPH, request.graph());
+        // A dump has the graph's secret key, which a token for some branches must not learn.
+        Graph open = authorizer.whole(principal, DUMP_GRAPH, request.graph());
         authorizer.audit().announce(principal, DUMP_GRAPH, open.entry().name(), "");
         Copies.recordDump(engine.store(), open.id(), principal.actor());
         return Reply.lines(lines ->

@@ -207,7 +207,7 @@ public final class LoadResource {
 
     private LoadRequest request(
             Principal principal, Graph graph, Load load, LoadRequest.Progress progress) {
-        var guard = new RetiredIdGuard(principal, graph, load.branch());
+        var guard = new IdGuard(principal, graph, load.branch());
         return new LoadRequest(
                         load.branch(),
                         guard.checked(load.sources(), load.mode()),

@@ -104,7 +104,7 @@ public final class RowResource {
         Graph graph = authorizer.commit(principal, WRITE_ROWS, request.graph(), branch);
         Function<List<Row>, WriteRequest> requests =
                 rows -> {
-                    rows.forEach(new RetiredIdGuard(principal, graph, branch)::check);
+                    new IdGuard(principal, graph, branch).check(rows);
                     return new WriteRequest(
                             branch,
                             rows,

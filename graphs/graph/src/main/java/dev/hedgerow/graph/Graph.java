@@ -22,6 +22,7 @@ import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -78,6 +79,17 @@ public final class Graph {
     /** The keys of the store that hold the branches, rows and history of this graph. */
     public KeyRange keys() {
         return GraphKeys.all(id());
+    }
+
+    /**
+     * The secret key of the graph's hashes, such as {@code id()}. It never changes, and moves and
+     * dumps keep it. Hash with a {@linkplain HashKey#derived derived} key, and show neither to a
+     * caller.
+     */
+    public HashKey hashKey() {
+        try (var now = graphContext.store().snapshot()) {
+            return GraphKeys.hashKey(now, id());
+        }
     }
 
     /** The schema of a branch or tag. */

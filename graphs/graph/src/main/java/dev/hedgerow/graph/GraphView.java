@@ -18,6 +18,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.StoredVectors;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
@@ -164,6 +165,11 @@ public final class GraphView implements AutoCloseable {
     /** An address for exactly this state. It is valid while the store keeps the timestamp. */
     public ViewAddress.AtTimestamp address() {
         return new ViewAddress.AtTimestamp(open.branch().name(), open.timestamp());
+    }
+
+    /** See {@link Graph#hashKey}. */
+    public HashKey hashKey() {
+        return GraphKeys.hashKey(open.now(), context.id());
     }
 
     /** The schema of the branch at this commit. */

@@ -118,7 +118,7 @@ public final class Graphs {
         GraphId id = ids.graph();
         register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
         Schema first = schema.isOpen() ? schema.seeded(ids.body() + ids.body()) : schema;
-        Branches.createMain(tx, id, first, request.actor(), main);
+        Branches.createMain(tx, context(id), first, request.actor(), main);
         var head =
                 new CommitCodec.Head(
                         request.actor(), "create graph", Optional.empty(), schema.version());

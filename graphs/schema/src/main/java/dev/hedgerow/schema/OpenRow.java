@@ -328,10 +328,12 @@ public record OpenRow(
          * @param attempt from 0
          */
         public UUID of(OpenRow row, List<UUID> ends, int attempt) {
+            // A writer chooses the identity, which need not name the type of a relationship.
+            String type = ends.isEmpty() ? "" : OpenValues.canonical(row.type());
             var hash =
                     ByteBuffer.wrap(
                             mac.doFinal(
-                                    (attempt + ends.toString() + row.identityText())
+                                    (attempt + ends.toString() + type + row.identityText())
                                             .getBytes(StandardCharsets.UTF_8)));
             return new UUID(
                     (hash.getLong() & ~0xF000L) | 0x8000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);

@@ -34,17 +34,17 @@ final class EndLookup {
         if (Long.compareUnsigned(key - first, consecutive) < 0) {
             return (int) (key - first);
         }
-        int row = index.onlyRow(Hashes.number(key));
+        int row = index.onlyRow((int) index.secret().hash(key));
         return row >= 0 ? row : keys.find(key);
     }
 
     int find(byte[] utf8, int from, int to) {
-        int row = index.onlyRow(Hashes.text(utf8, from, to));
+        int row = index.onlyRow((int) index.secret().hash(utf8, from, to));
         return row >= 0 ? row : keys.find(utf8, from, to);
     }
 
     int find(List<?> key) {
-        int row = index.onlyRow(Hashes.key(key));
+        int row = index.onlyRow((int) Hashes.key(index.secret(), key));
         return row >= 0 ? row : keys.find(List.<Object>copyOf(key));
     }
 }

@@ -10,6 +10,7 @@ import dev.hedgerow.columns.table.KeyLookup;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.columns.table.Rows;
 import dev.hedgerow.files.ColumnSink;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowField;
@@ -24,6 +25,7 @@ final class NodeSink implements ColumnSink {
     private static final int KEYS = 1;
 
     private final NodeType type;
+    private final HashKey secret;
     private final List<RowField> fields = new ArrayList<>();
     private final List<ColumnBuilder> columns = new ArrayList<>();
     private final @Nullable ColumnBuilder ids;
@@ -31,8 +33,9 @@ final class NodeSink implements ColumnSink {
     private int hash;
     private int rows;
 
-    NodeSink(NodeType type, ChunkTarget chunks) {
+    NodeSink(NodeType type, HashKey graphKey, ChunkTarget chunks) {
         this.type = type;
+        this.secret = graphKey.derived(type.number());
         this.ids =
                 type.hasGeneratedId()
                         ? new ColumnBuilder(
@@ -64,7 +67,7 @@ final class NodeSink implements ColumnSink {
     @Override
     public void number(int column, long value) {
         if (column < KEYS) {
-            hash = Hashes.number(value);
+            hash = (int) secret.hash(value);
         } else {
             columns.get(column - KEYS).add(value);
         }
@@ -78,7 +81,7 @@ final class NodeSink implements ColumnSink {
     @Override
     public void text(int column, byte[] utf8, int from, int to) {
         if (column < KEYS) {
-            hash = Hashes.text(utf8, from, to);
+            hash = (int) secret.hash(utf8, from, to);
         } else {
             columns.get(column - KEYS).add(utf8, from, to);
         }
@@ -91,7 +94,7 @@ final class NodeSink implements ColumnSink {
             return;
         }
         List<?> key = (List<?>) value;
-        hash = Hashes.key(key);
+        hash = (int) Hashes.key(secret, key);
         if (ids != null) {
             ids.add(key.getFirst());
         }
@@ -116,6 +119,6 @@ final class NodeSink implements ColumnSink {
                 Rows.of(rows),
                 built,
                 ids == null ? null : ids.build(),
-                KeyIndex.of(hashes, rows));
+                KeyIndex.of(secret, hashes, rows));
     }
 }

@@ -5,6 +5,7 @@ import dev.hedgerow.columns.table.EdgeTable;
 import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.NodeTable;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
@@ -26,9 +27,10 @@ public final class TableBuilder {
     /** Reads a view into tables whose chunks are where the target puts them. */
     public static GraphTables build(GraphView view, ChunkTarget chunks) {
         Schema schema = view.schema();
+        HashKey graphKey = view.hashKey();
         Map<String, NodeTable> nodes = new LinkedHashMap<>();
         for (NodeType type : schema.nodes()) {
-            var sink = new NodeSink(type, chunks);
+            var sink = new NodeSink(type, graphKey, chunks);
             view.each(type, sink.fields(), sink);
             nodes.put(type.name(), sink.build());
         }
@@ -43,7 +45,7 @@ public final class TableBuilder {
             view.each(type, sink.fields(), sink);
             edges.add(sink.build());
         }
-        return new GraphTables(schema, List.copyOf(nodes.values()), edges);
+        return new GraphTables(schema, graphKey, List.copyOf(nodes.values()), edges);
     }
 
     /** About how many bytes always stay in memory and are needed to build the tables. */

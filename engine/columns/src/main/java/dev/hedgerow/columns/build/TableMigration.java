@@ -49,7 +49,7 @@ public final class TableMigration {
         for (EdgeType type : schema.edges()) {
             edges.add(edges(type, nodes));
         }
-        return new GraphTables(schema, List.copyOf(nodes.values()), edges);
+        return new GraphTables(schema, tables.hashKey(), List.copyOf(nodes.values()), edges);
     }
 
     private NodeTable nodes(NodeType type) {
@@ -63,7 +63,7 @@ public final class TableMigration {
                         old.index());
             }
         }
-        return new NodeSink(type, ChunkTarget.memory()).build();
+        return new NodeSink(type, tables.hashKey(), ChunkTarget.memory()).build();
     }
 
     private EdgeTable edges(EdgeType type, Map<String, NodeTable> nodes) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import dev.hedgerow.kernel.HashKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -18,11 +19,6 @@ public final class Hashes {
         return mix(hash);
     }
 
-    /** The hash of an integer. */
-    public static int number(long value) {
-        return mix(Long.hashCode(value * 0x9E3779B97F4A7C15L));
-    }
-
     /** Mixes 64 bits, with the finalizer of SplitMix64 (Steele et al., OOPSLA 2014). */
     public static long wide(long value) {
         long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -30,24 +26,25 @@ public final class Hashes {
         return mixed ^ (mixed >>> 31);
     }
 
-    /** The hash of a key with any number of values. */
-    public static int key(List<?> values) {
-        if (values.size() == 1) {
-            return value(values.getFirst());
+    /**
+     * The keyed hash of a primary key. That of one integer or string equals the hash that the
+     * secret gives for the {@code long} or the UTF-8 bytes.
+     */
+    public static long key(HashKey secret, List<?> values) {
+        long hash = value(secret, values.getFirst());
+        for (int i = 1; i < values.size(); i++) {
+            hash = secret.hash(hash, value(secret, values.get(i)));
         }
-        int hash = 1;
-        for (Object value : values) {
-            hash = 31 * hash + value(value);
-        }
-        return mix(hash);
+        return hash;
     }
 
-    private static int value(Object value) {
+    /** The keyed hash of an integer, or else of the text of a value. */
+    public static long value(HashKey secret, Object value) {
         if (value instanceof Long number) {
-            return number(number);
+            return secret.hash(number);
         }
         byte[] utf8 = value.toString().getBytes(StandardCharsets.UTF_8);
-        return text(utf8, 0, utf8.length);
+        return secret.hash(utf8, 0, utf8.length);
     }
 
     private static int mix(int hash) {

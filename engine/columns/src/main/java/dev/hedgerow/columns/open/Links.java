@@ -6,6 +6,7 @@ import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.table.Adjacency;
 import dev.hedgerow.columns.table.TablesDirectory;
+import dev.hedgerow.kernel.HashKey;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
@@ -24,7 +25,11 @@ import java.util.stream.Stream;
 record Links(
         Adjacency outgoing, Adjacency incoming, BitSet sources, BitSet targets, boolean hasLoops) {
     static final Links NONE =
-            of(Paged.empty(), Paged.empty(), OpenTable.empty(), ChunkTarget.memory());
+            of(
+                    Paged.empty(),
+                    Paged.empty(),
+                    OpenTable.empty(new HashKey(0, 0)),
+                    ChunkTarget.memory());
 
     /** The lists for the ends of relationships. Chunks of other clusters are empty. */
     static Links of(Paged<int[]> from, Paged<int[]> to, OpenTable nodes, ChunkTarget target) {

@@ -264,7 +264,7 @@ sealed class OpenEntities implements EntitySet permits OpenEntities.Nodes, OpenR
     @Override
     public final Cursor identified(String elementId) {
         UUID id = id(elementId);
-        return id == null ? Cursor.EMPTY : of(table.candidates(OpenTable.hash(id)));
+        return id == null ? Cursor.EMPTY : of(table.candidates(table.hash(id)));
     }
 
     @Override

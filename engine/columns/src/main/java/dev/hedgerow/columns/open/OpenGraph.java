@@ -193,6 +193,11 @@ public final class OpenGraph implements GraphData {
     }
 
     @Override
+    public boolean hasAmbiguousId(long node) {
+        return tables.nodes().isAmbiguous(tables.nodes().id((int) node), (int) node);
+    }
+
+    @Override
     public long numericRelationshipId(long relationship) {
         return tables.relationships()
                 .numericId(tables.relationships().id((int) relationship), (int) relationship);

@@ -53,7 +53,7 @@ public final class OpenScan {
     private OpenTables read() {
         Schema schema = view.schema();
         resident.accept(INDEX_BYTES * view.count());
-        OpenTables empty = OpenTables.empty(schema);
+        OpenTables empty = OpenTables.empty(schema, view.hashKey());
         add(schema.node(OpenRow.NODE).orElseThrow(), empty.nodes());
         add(schema.node(OpenRow.RETIRED).orElseThrow(), empty.retired());
         add(schema.edges().getFirst(), empty.relationships());
@@ -83,7 +83,7 @@ public final class OpenScan {
     /** The row of the node at an end of a relationship. */
     private int node(UUID id) {
         OpenTable nodes = finished.getFirst();
-        int only = nodes.index().onlyRow((int) OpenTable.hash(id));
+        int only = nodes.index().onlyRow((int) nodes.hash(id));
         int row = only >= 0 ? only : nodes.find(id);
         if (row < 0) {
             throw HedgerowException.of(

@@ -293,6 +293,10 @@ final class OpenSink implements ColumnSink {
                 all.fixed(),
                 all.identities(),
                 all.properties(),
-                KeyIndex.of(Arrays.stream(counts).sum(), all.chunks(), all::hashes));
+                KeyIndex.of(
+                        all.index().secret(),
+                        Arrays.stream(counts).sum(),
+                        all.chunks(),
+                        all::hashes));
     }
 }

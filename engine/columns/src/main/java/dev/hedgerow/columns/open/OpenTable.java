@@ -6,7 +6,6 @@ import dev.hedgerow.columns.chunk.ChunkFormat;
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.chunk.Footprint;
-import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.columns.table.ColumnType;
@@ -14,6 +13,7 @@ import dev.hedgerow.columns.table.KeyIndex;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.TablesDirectory;
 import dev.hedgerow.columns.vector.ComputedColumn;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -83,7 +83,10 @@ record OpenTable(
         }
     }
 
-    static OpenTable empty() {
+    /**
+     * @param secret see {@link KeyIndex#secret}
+     */
+    static OpenTable empty(HashKey secret) {
         return new OpenTable(
                 new Layout(new LabelSets(new Dictionary()), new int[0], Map.of()),
                 new Fixed(
@@ -94,7 +97,7 @@ record OpenTable(
                         RowIntegers.empty(1)),
                 Column.sparse(),
                 PropertyColumns.empty(),
-                KeyIndex.of(new int[0], 0));
+                KeyIndex.of(secret, new int[0], 0));
     }
 
     int chunks() {
@@ -171,8 +174,8 @@ record OpenTable(
         return layout.labels().names(code < 0 ? ~code : code);
     }
 
-    static long hash(UUID id) {
-        return Hashes.wide(id.getMostSignificantBits() ^ id.getLeastSignificantBits())
+    long hash(UUID id) {
+        return index.secret().hash(id.getMostSignificantBits(), id.getLeastSignificantBits())
                 & (HASHES - 1);
     }
 
@@ -200,20 +203,25 @@ record OpenTable(
     }
 
     /**
-     * The value of {@code id()}: a hash of the id. Of rows with one hash, all but that with the
-     * least id use their number instead.
+     * The value of {@code id()}: a keyed hash of the id. Of rows with one hash, all but that with
+     * the least id use their number instead.
      */
     long numericId(UUID id, int row) {
         long hash = hash(id);
         boolean yields =
-                candidates(hash)
+                others(hash, row)
                         .anyMatch(other ->
-                                other != row
-                                        && hash(id(other)) == hash
-                                        && (id(other).equals(id)
-                                                ? other < row
-                                                : id(other).compareTo(id) < 0));
+                                id(other).equals(id) ? other < row : id(other).compareTo(id) < 0);
         return yields ? HASHES | row : hash;
+    }
+
+    /** Whether another row has the same hash. */
+    boolean isAmbiguous(UUID id, int row) {
+        return others(hash(id), row).findAny().isPresent();
+    }
+
+    private IntStream others(long hash, int row) {
+        return candidates(hash).filter(other -> other != row && hash(id(other)) == hash);
     }
 
     /** The row with a {@link #numericId}, and perhaps others. */
@@ -335,7 +343,8 @@ record OpenTable(
     /**
      * @param embedded in the order in which the table had them
      */
-    static OpenTable read(ByteBuffer in, ChunkFile file, List<EmbeddedProperty> embedded) {
+    static OpenTable read(
+            HashKey secret, ByteBuffer in, ChunkFile file, List<EmbeddedProperty> embedded) {
         var labels = new LabelSets(Dictionary.read(TablesDirectory.section(in)));
         int[] counts = ChunkFormat.INTEGERS.read(TablesDirectory.section(in), file);
         var chunks = new LinkedHashMap<String, int[]>();
@@ -345,7 +354,8 @@ record OpenTable(
                                 name,
                                 ChunkFormat.INTEGERS.read(TablesDirectory.section(in), file)));
         Fixed fixed =
-                empty().fixed()
+                empty(secret)
+                        .fixed()
                         .map(_ ->
                                 Paged.at(TablesDirectory.section(in), file, ChunkFormat.INTEGERS));
         Column identities = TablesDirectory.column(in, ColumnType.ANY, file);
@@ -364,7 +374,7 @@ record OpenTable(
                 fixed,
                 identities,
                 properties,
-                KeyIndex.read(TablesDirectory.section(in), file));
+                KeyIndex.read(secret, TablesDirectory.section(in), file));
     }
 
     /** An identity as it is in its column. */

@@ -171,9 +171,9 @@ final class OpenTableEditor {
                         entity.identity().isEmpty() ? null : OpenTable.joined(entity.identity()));
             }
             if (entity.isDeleted() && old.exists(row)) {
-                index.remove((int) OpenTable.hash(entity.knownId()), row);
+                index.remove((int) old.hash(entity.knownId()), row);
             } else if (!entity.isDeleted() && !old.exists(row)) {
-                index.add((int) OpenTable.hash(entity.knownId()), row);
+                index.add((int) old.hash(entity.knownId()), row);
             }
         });
         return new OpenTable(

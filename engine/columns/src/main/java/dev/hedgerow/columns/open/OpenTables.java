@@ -10,6 +10,7 @@ import dev.hedgerow.columns.table.TablesDirectory;
 import dev.hedgerow.columns.vector.ComputedColumn;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
@@ -51,10 +52,20 @@ public final class OpenTables implements Tables {
     }
 
     /** A graph without entities. */
-    public static OpenTables empty(Schema schema) {
+    public static OpenTables empty(Schema schema, HashKey graphKey) {
+        HashKey secret = secret(schema, graphKey);
         return new OpenTables(
-                        schema, OpenTable.empty(), OpenTable.empty(), OpenTable.empty(), Map.of())
+                        schema,
+                        OpenTable.empty(secret),
+                        OpenTable.empty(secret),
+                        OpenTable.empty(secret),
+                        Map.of())
                 .migrated(schema, ChunkTarget.memory());
+    }
+
+    /** All tables hash UUIDs, so they share the key of the node type. */
+    private static HashKey secret(Schema schema, HashKey graphKey) {
+        return graphKey.derived(schema.nodes().getFirst().number());
     }
 
     /** The same entities with another version of the schema. */
@@ -165,10 +176,11 @@ public final class OpenTables implements Tables {
     }
 
     /** The tables of a file, from the result of {@link #write}. */
-    public static OpenTables read(Schema schema, ByteBuffer in, ChunkFile file) {
-        OpenTable nodes = OpenTable.read(in, file, embedded(schema, true));
-        OpenTable relationships = OpenTable.read(in, file, embedded(schema, false));
-        OpenTable retired = OpenTable.read(in, file, List.of());
+    public static OpenTables read(Schema schema, HashKey graphKey, ByteBuffer in, ChunkFile file) {
+        HashKey secret = secret(schema, graphKey);
+        OpenTable nodes = OpenTable.read(secret, in, file, embedded(schema, true));
+        OpenTable relationships = OpenTable.read(secret, in, file, embedded(schema, false));
+        OpenTable retired = OpenTable.read(secret, in, file, List.of());
         var links = new LinkedHashMap<String, Links>();
         TablesDirectory.names(in).forEach(cluster -> links.put(cluster, Links.read(in, file)));
         return new OpenTables(schema, nodes, relationships, retired, links);

@@ -214,6 +214,11 @@ public final class WritableOpenGraph implements WritableTables {
     }
 
     @Override
+    public boolean hasAmbiguousId(long node) {
+        return data.tables().nodes().isAmbiguous(writer.id(true, node), (int) node);
+    }
+
+    @Override
     public long numericRelationshipId(long relationship) {
         return data.tables()
                 .relationships()

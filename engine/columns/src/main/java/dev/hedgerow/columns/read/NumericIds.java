@@ -8,52 +8,53 @@ import dev.hedgerow.graph.EntityKey;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * The values of {@code id()} in a typed graph: hashes of 52 bits, which are the same in all
- * versions. The lower 32 bits of a node's are its hash in the key index, so that index finds it. Of
- * nodes with one hash, all but the first use their number instead. Relationships have no such
- * index: a seek scans them, and two can have the same hash.
+ * The values of {@code id()} in a typed graph: 52 bits of a hash under the graph's secret key,
+ * which are the same in all versions. A node's hash covers its type and key. The key index has its
+ * lower 32 bits, and so finds it. Of nodes with one hash, all but the first use their number
+ * instead. Relationships have no such index: a seek scans them, and two can have the same hash.
  */
 public final class NumericIds {
     private static final long HASHES = 1L << 52;
 
+    /** The purpose of the key for relationships. Those of nodes are the numbers of their types. */
+    private static final long RELATIONSHIPS = -1;
+
     private NumericIds() {}
 
-    /** The hash of an element id. */
-    public static long of(String elementId) {
-        long hash = 0;
-        for (int i = 0; i < elementId.length(); i++) {
-            hash = Hashes.wide(hash + elementId.charAt(i));
-        }
-        return hash & (HASHES - 1);
+    /** The id of the relationship with an element id. */
+    public static long of(GraphTables tables, String elementId) {
+        return Hashes.value(tables.hashKey().derived(RELATIONSHIPS), elementId) & (HASHES - 1);
     }
 
     /** The id of the node with a key and a number. */
     public static long of(GraphTables tables, EntityKey.NodeKey key, long node) {
         long hash = hash(tables, key);
-        String own = ElementIds.of(key);
         boolean yields =
-                nodes(tables, hash)
-                        .filter(other -> other != node)
-                        .mapToObj(other ->
-                                tables.nodes()
-                                        .get(TablesGraph.typeOrdinal(other))
-                                        .identity(TablesGraph.row(other)))
-                        .anyMatch(other ->
-                                hash(tables, other) == hash
-                                        && ElementIds.of(other).compareTo(own) < 0);
+                others(tables, hash, node)
+                        .anyMatch(other -> ElementIds.of(other).compareTo(ElementIds.of(key)) < 0);
         return yields ? HASHES | node : hash;
     }
 
-    private static long hash(GraphTables tables, EntityKey.NodeKey key) {
-        int indexed = Hashes.key(key.key()) ^ salt(tables.nodes().get(tables.nodeType(key.type())));
-        return (of(ElementIds.of(key)) >>> 32 << 32) | Integer.toUnsignedLong(indexed);
+    /** Whether another node has the same hash. */
+    public static boolean isAmbiguous(GraphTables tables, EntityKey.NodeKey key, long node) {
+        return others(tables, hash(tables, key), node).findAny().isPresent();
     }
 
-    /** Different types often have the same keys. */
-    private static int salt(NodeTable table) {
-        return Hashes.number(table.type().number());
+    private static Stream<EntityKey.NodeKey> others(GraphTables tables, long hash, long node) {
+        return nodes(tables, hash)
+                .filter(other -> other != node)
+                .mapToObj(other ->
+                        tables.nodes()
+                                .get(TablesGraph.typeOrdinal(other))
+                                .identity(TablesGraph.row(other)))
+                .filter(other -> hash(tables, other) == hash);
+    }
+
+    private static long hash(GraphTables tables, EntityKey.NodeKey key) {
+        return tables.nodes().get(tables.nodeType(key.type())).hash(key.key()) & (HASHES - 1);
     }
 
     /** The existing node with an id, and perhaps others. */
@@ -62,7 +63,7 @@ public final class NumericIds {
                 .boxed()
                 .flatMapToLong(place -> {
                     NodeTable table = tables.nodes().get(place);
-                    int hash = (int) id ^ salt(table);
+                    int hash = (int) id;
                     IntStream rows =
                             id < HASHES
                                     ? Arrays.stream(table.index().candidates(hash))

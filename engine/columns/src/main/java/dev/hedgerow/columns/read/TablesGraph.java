@@ -274,7 +274,12 @@ public final class TablesGraph implements GraphData {
     }
 
     @Override
+    public boolean hasAmbiguousId(long node) {
+        return NumericIds.isAmbiguous(tables, node(node).identity(row(node)), node);
+    }
+
+    @Override
     public long numericRelationshipId(long relationship) {
-        return NumericIds.of(relationshipId(relationship));
+        return NumericIds.of(tables, relationshipId(relationship));
     }
 }

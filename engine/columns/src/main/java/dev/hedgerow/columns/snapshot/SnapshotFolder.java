@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.columns.open.OpenTables;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.columns.table.TablesDirectory;
@@ -17,7 +18,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,14 +29,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.zip.CRC32C;
 
 /**
  * Files with versions of graphs, in a folder for each graph. The directory of a file begins with
- * {@code [4 B format][8 B commit][4 B checksum of the commit's log entry and the epoch]}.
+ * {@code [4 B format][8 B commit][4 B keyed hash of the commit's log entry and the epoch]}.
  *
- * <p>A file is only used while a branch has the commit in its log. The checksum is necessary
- * because a store that lost the end of its log can use a commit timestamp again.
+ * <p>A file is only used while a branch has the commit in its log. The hash is necessary because a
+ * store that lost the end of its log can use a commit timestamp again. It has the graph's key, so a
+ * file whose indexes were built with another key is not used.
  */
 public final class SnapshotFolder {
     private static final System.Logger LOG = System.getLogger(SnapshotFolder.class.getName());
@@ -44,7 +44,7 @@ public final class SnapshotFolder {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     /** Changes with the form of any chunk. A file in another format is not used. */
-    private static final int FORMAT = 5;
+    private static final int FORMAT = 6;
 
     /** The newest files of a graph that are kept. */
     private static final int FILES_MAX = 3;
@@ -161,7 +161,7 @@ public final class SnapshotFolder {
                 ByteBuffer.allocate(Long.BYTES + 2 * Integer.BYTES)
                         .putInt(FORMAT)
                         .putLong(snapshot.commit().value())
-                        .putInt(checksum(commit.get(), snapshot.epoch()))
+                        .putInt(checksum(graph, commit.get(), snapshot.epoch()))
                         .array());
         snapshot.tables().write(directory, snapshot.file());
         snapshot.file().writeDirectory(directory.toByteArray());
@@ -175,10 +175,8 @@ public final class SnapshotFolder {
     }
 
     /** Another release may write a commit differently. Then the graph is read again. */
-    private static int checksum(Commit commit, long epoch) {
-        var sum = new CRC32C();
-        sum.update((commit + " " + epoch).getBytes(StandardCharsets.UTF_8));
-        return (int) sum.getValue();
+    private static int checksum(Graph graph, Commit commit, long epoch) {
+        return (int) Hashes.value(graph.hashKey(), commit + " " + epoch);
     }
 
     /** A file whose commit is in the log of a branch. Its tables are not read yet. */
@@ -187,8 +185,8 @@ public final class SnapshotFolder {
         public Tables tables(Graph graph) {
             Schema schema = graph.schema(lineage.schemaVersion());
             return schema.isOpen()
-                    ? OpenTables.read(schema, directory.duplicate(), file)
-                    : TablesDirectory.read(schema, directory.duplicate(), file);
+                    ? OpenTables.read(schema, graph.hashKey(), directory.duplicate(), file)
+                    : TablesDirectory.read(schema, graph.hashKey(), directory.duplicate(), file);
         }
     }
 
@@ -217,7 +215,7 @@ public final class SnapshotFolder {
             Commit.Lineage lineage = graph.lineage(new CommitTimestamp(directory.getLong()));
             int checksum = directory.getInt();
             return logged(graph, lineage.tip().name(), lineage.commit())
-                    .filter(each -> checksum(each, lineage.epoch()) == checksum)
+                    .filter(each -> checksum(graph, each, lineage.epoch()) == checksum)
                     .map(_ -> new Saved(lineage, file, directory));
         } catch (HedgerowException e) {
             LOG.log(Level.DEBUG, "A file with a graph is not used", e);

@@ -6,6 +6,7 @@ import dev.hedgerow.columns.vector.ComputedColumn;
 import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.Schema;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -15,10 +16,12 @@ import java.util.stream.Stream;
 /**
  * All tables of one version of a typed graph.
  *
+ * @param hashKey that of the graph
  * @param nodes in the order of the schema's node types
  * @param edges in the order of the schema's edge types
  */
-public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> edges)
+public record GraphTables(
+        Schema schema, HashKey hashKey, List<NodeTable> nodes, List<EdgeTable> edges)
         implements Tables {
     /** About what each version needs for each type, apart from the values. */
     private static final int TABLE_BYTES = 256;
@@ -103,6 +106,7 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
     public GraphTables in(ChunkFile file) {
         return new GraphTables(
                 schema,
+                hashKey,
                 nodes.stream().map(each -> each.in(file)).toList(),
                 edges.stream().map(each -> each.in(file)).toList());
     }
@@ -111,6 +115,7 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
     public GraphTables inMemory() {
         return new GraphTables(
                 schema,
+                hashKey,
                 nodes.stream().map(NodeTable::inMemory).toList(),
                 edges.stream().map(EdgeTable::inMemory).toList());
     }

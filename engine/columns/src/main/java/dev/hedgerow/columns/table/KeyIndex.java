@@ -5,6 +5,7 @@ import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkFormat;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Paged;
+import dev.hedgerow.kernel.HashKey;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.IntFunction;
@@ -12,7 +13,8 @@ import java.util.stream.IntStream;
 
 /**
  * A persistent hash index from primary key to row. A bucket has about 16 entries, each a 32-bit
- * hash and a row. Keys are not stored, so the caller must compare them. Immutable.
+ * hash and a row. Keys are not stored, so the caller must compare them. A hash is the lower half of
+ * that under the {@link #secret}. Immutable.
  */
 public final class KeyIndex {
     private static final int ENTRIES = 16;
@@ -22,11 +24,13 @@ public final class KeyIndex {
     /** The buckets in one block of a file. */
     private static final int BLOCK = 1_024;
 
+    private final HashKey secret;
     private final Paged<long[]> buckets;
     private final int mask;
     private final int size;
 
-    private KeyIndex(Paged<long[]> buckets, int size) {
+    private KeyIndex(HashKey secret, Paged<long[]> buckets, int size) {
+        this.secret = secret;
         this.buckets = buckets;
         this.mask = buckets.size() - 1;
         this.size = size;
@@ -37,8 +41,9 @@ public final class KeyIndex {
      *
      * @param hashes of the keys, by row
      */
-    public static KeyIndex of(int[] hashes, int rows) {
+    public static KeyIndex of(HashKey secret, int[] hashes, int rows) {
         return of(
+                secret,
                 rows,
                 Math.ceilDiv(rows, Chunk.ROWS),
                 chunk ->
@@ -53,7 +58,7 @@ public final class KeyIndex {
      *
      * @param hashes gives those of a chunk, twice
      */
-    public static KeyIndex of(int rows, int chunks, IntFunction<int[]> hashes) {
+    public static KeyIndex of(HashKey secret, int rows, int chunks, IntFunction<int[]> hashes) {
         int count = Integer.highestOneBit(Math.max(1, 2 * rows / ENTRIES - 1));
         var ends = new int[count];
         for (int chunk = 0; chunk < chunks; chunk++) {
@@ -75,7 +80,12 @@ public final class KeyIndex {
         for (int i = 0; i < count; i++) {
             buckets.set(i, filled[i].length == 0 ? NONE : filled[i]);
         }
-        return new KeyIndex(buckets.build(), rows);
+        return new KeyIndex(secret, buckets.build(), rows);
+    }
+
+    /** The key of the hashes, which the graph's key gives for the number of the table's type. */
+    public HashKey secret() {
+        return secret;
     }
 
     private static long entry(int hash, int row) {
@@ -115,11 +125,13 @@ public final class KeyIndex {
 
     /** Collects changes. */
     public static final class Editor {
+        private final HashKey secret;
         private Paged.Editor<long[]> buckets;
         private int mask;
         private int size;
 
         private Editor(KeyIndex old) {
+            this.secret = old.secret;
             this.buckets = old.buckets.edit();
             this.mask = old.mask;
             this.size = old.size;
@@ -138,7 +150,7 @@ public final class KeyIndex {
             size++;
             if (isCrowded()) {
                 // many new keys would otherwise copy ever longer buckets
-                KeyIndex larger = new KeyIndex(buckets.build(), size).larger();
+                KeyIndex larger = new KeyIndex(secret, buckets.build(), size).larger();
                 buckets = larger.buckets.edit();
                 mask = larger.mask;
             }
@@ -162,7 +174,7 @@ public final class KeyIndex {
         }
 
         public KeyIndex build() {
-            return new KeyIndex(buckets.build(), size);
+            return new KeyIndex(secret, buckets.build(), size);
         }
     }
 
@@ -186,7 +198,7 @@ public final class KeyIndex {
         for (int i = 0; i < count; i++) {
             larger.set(i, lists[i] == null ? NONE : Arrays.copyOf(lists[i], lengths[i]));
         }
-        return new KeyIndex(larger.build(), size);
+        return new KeyIndex(secret, larger.build(), size);
     }
 
     /**
@@ -217,7 +229,7 @@ public final class KeyIndex {
     }
 
     /** The index with the result of {@link #write}. */
-    public static KeyIndex read(ByteBuffer places, ChunkFile file) {
+    public static KeyIndex read(HashKey secret, ByteBuffer places, ChunkFile file) {
         Paged<int[]> blocks = Paged.at(places, file, ChunkFormat.INTEGERS);
         Paged.Editor<long[]> buckets = Paged.<long[]>empty().edit();
         int size = 0;
@@ -236,7 +248,7 @@ public final class KeyIndex {
             }
             size += entries;
         }
-        return new KeyIndex(buckets.build(), size);
+        return new KeyIndex(secret, buckets.build(), size);
     }
 
     public void measure(Footprint.Visitor visitor) {

@@ -1,6 +1,5 @@
 package dev.hedgerow.columns.table;
 
-import dev.hedgerow.columns.chunk.Hashes;
 import java.util.List;
 
 /**
@@ -35,13 +34,13 @@ public final class KeyLookup {
 
     /** The row of the node with a number as its key, or -1. */
     public int find(long key) {
-        int hash = Hashes.number(key);
+        int hash = (int) table.index().secret().hash(key);
         return KeyIndex.find(table.index().candidates(hash), hash, row -> first.number(row) == key);
     }
 
     /** The row of the node with a text as its key, or -1. */
     public int find(byte[] utf8, int from, int to) {
-        int hash = Hashes.text(utf8, from, to);
+        int hash = (int) table.index().secret().hash(utf8, from, to);
         return KeyIndex.find(
                 table.index().candidates(hash), hash, row -> first.matches(row, utf8, from, to));
     }

@@ -67,8 +67,13 @@ public record NodeTable(
      */
     public int find(List<Object> key) {
         List<Column> identity = keyColumns();
-        int hash = Hashes.key(key);
+        int hash = (int) hash(key);
         return KeyIndex.find(index.candidates(hash), hash, row -> matches(identity, row, key));
+    }
+
+    /** The keyed hash of a node's type and key. The index has its lower half. */
+    public long hash(List<?> key) {
+        return Hashes.key(index.secret(), key);
     }
 
     static boolean matches(List<Column> columns, int row, List<Object> key) {

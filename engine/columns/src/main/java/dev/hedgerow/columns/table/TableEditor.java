@@ -69,7 +69,7 @@ final class TableEditor {
                             changedNodes.get(to));
             changedEdges.set(place, edges(old, list, ends));
         });
-        return new GraphTables(tables.schema(), changedNodes, changedEdges);
+        return new GraphTables(tables.schema(), tables.hashKey(), changedNodes, changedEdges);
     }
 
     /** The tables of both ends, before and after the changes of nodes. */

@@ -2,7 +2,6 @@ package dev.hedgerow.columns.table;
 
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ColumnPatch;
-import dev.hedgerow.columns.chunk.Hashes;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.vector.ComputedVectors;
 import dev.hedgerow.cypher.ValueSizes;
@@ -240,8 +239,8 @@ public final class TablePatch {
         KeyIndex.Editor index = table.index().edit();
         eachRow(
                 check,
-                row -> index.remove(Hashes.key(table.identity(row).key()), row),
-                (each, row) -> index.add(Hashes.key(ownKey(each)), row));
+                row -> index.remove((int) table.hash(table.identity(row).key()), row),
+                (each, row) -> index.add((int) table.hash(ownKey(each)), row));
         return new NodeTable(
                 table.type(), rows(), columns(check), ids(table.ids(), check), index.build());
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkFormat;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.chunk.Paged;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
@@ -72,13 +73,14 @@ public final class TablesDirectory {
      *
      * @param in begins with the result of {@link #write}
      */
-    public static GraphTables read(Schema schema, ByteBuffer in, ChunkFile file) {
+    public static GraphTables read(Schema schema, HashKey graphKey, ByteBuffer in, ChunkFile file) {
         var nodes = new ArrayList<NodeTable>();
         for (NodeType type : schema.nodes()) {
             Rows rows = Rows.read(section(in));
             List<Column> columns = columns(in, type.properties(), file);
             Column ids = type.hasGeneratedId() ? id(in, file) : null;
-            nodes.add(new NodeTable(type, rows, columns, ids, KeyIndex.read(section(in), file)));
+            KeyIndex index = KeyIndex.read(graphKey.derived(type.number()), section(in), file);
+            nodes.add(new NodeTable(type, rows, columns, ids, index));
         }
         var edges = new ArrayList<EdgeTable>();
         for (EdgeType type : schema.edges()) {
@@ -96,7 +98,7 @@ public final class TablesDirectory {
                             Adjacency.at(section(in), file),
                             Adjacency.at(section(in), file)));
         }
-        return new GraphTables(schema, nodes, edges);
+        return new GraphTables(schema, graphKey, nodes, edges);
     }
 
     /** Reads the next section. */

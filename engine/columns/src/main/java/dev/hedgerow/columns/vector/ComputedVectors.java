@@ -110,7 +110,7 @@ public final class ComputedVectors {
                                     old.outgoing(),
                                     old.incoming()));
         }
-        return new GraphTables(tables.schema(), nodes, edges);
+        return new GraphTables(tables.schema(), tables.hashKey(), nodes, edges);
     }
 
     private static List<Column> mapped(

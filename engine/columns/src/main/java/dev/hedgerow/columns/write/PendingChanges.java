@@ -215,6 +215,7 @@ final class PendingChanges {
     GraphTables apply(Runnable check) {
         return new GraphTables(
                 tables.schema(),
+                tables.hashKey(),
                 applied(tables.nodes(), nodes, each -> each.nodes(check)),
                 applied(tables.edges(), relationships, each -> each.edges(check)));
     }

@@ -293,7 +293,12 @@ public final class WritableGraph implements WritableTables {
     }
 
     @Override
+    public boolean hasAmbiguousId(long node) {
+        return NumericIds.isAmbiguous(tables, (EntityKey.NodeKey) key(true, node), node);
+    }
+
+    @Override
     public long numericRelationshipId(long relationship) {
-        return NumericIds.of(relationshipId(relationship));
+        return NumericIds.of(tables, relationshipId(relationship));
     }
 }

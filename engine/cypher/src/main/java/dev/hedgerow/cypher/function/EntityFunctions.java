@@ -32,6 +32,12 @@ final class EntityFunctions {
                                 ? node.numericId()
                                 : relationship("id", a[0]).numericId());
         registry.add(
+                "hedgerow.hasAmbiguousId(node: NODE): BOOLEAN",
+                "Whether the `id()` of the node collides with that of another, so that it can have meant the other one in an earlier commit.",
+                (_, a) ->
+                        Arguments.require(NodeValue.class, "hedgerow.hasAmbiguousId", a[0])
+                                .hasAmbiguousId());
+        registry.add(
                 "labels(node: NODE): LIST",
                 "The labels; with a schema, the type of the node and its interfaces.",
                 (_, a) -> labels(a[0]));

@@ -185,6 +185,11 @@ enum Mode {
                         "The projection has the id() %d, but the graph has no such node now. Nothing was written. Drop the projection, and project the nodes again."
                                 .formatted(ids[node]));
             }
+            if (call.graph().hasAmbiguousId(found)) {
+                throw call.failure(
+                        "The id() %d of the projection is ambiguous: %s and another node have the same hash. Nothing was written. Project without the nodes for which hedgerow.hasAmbiguousId is true."
+                                .formatted(ids[node], call.graph().nodeId(found)));
+            }
             Object value = result.value().apply(node);
             count += value == null ? 0 : 1;
             changed[node] =

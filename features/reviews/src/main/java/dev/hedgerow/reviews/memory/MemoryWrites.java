@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers and forgets, each with one statement. A statement first looks up what its request
- * names, and changes nothing if something is unknown.
+ * names, and changes nothing if something is unknown or ambiguous.
  */
 final class MemoryWrites {
     /** Two agents can have remembered one text, so all facts with the text of a deleted one go. */
     private static final String REMEMBER =
             """
-            WITH [each IN $replaced WHERE NOT EXISTS { MATCH (f:Fact) WHERE id(f) = each }] AS unknown
+            WITH [each IN $replaced WHERE NOT EXISTS { MATCH (f:Fact) WHERE id(f) = each }]
+                 + [each IN $replaced WHERE EXISTS {
+                     MATCH (f:Fact) WHERE id(f) = each AND hedgerow.hasAmbiguousId(f)
+                   } | {ambiguous: each}] AS unknown
             CALL (unknown) {
               UNWIND CASE WHEN unknown = [] THEN $replaced ELSE [] END AS replaced
               MATCH (old:Fact) WHERE id(old) = replaced
@@ -57,6 +60,9 @@ final class MemoryWrites {
     private static final String FORGET =
             """
             WITH [each IN $facts WHERE NOT EXISTS { MATCH (f:Fact) WHERE id(f) = each }]
+                 + [each IN $facts WHERE EXISTS {
+                     MATCH (f:Fact) WHERE id(f) = each AND hedgerow.hasAmbiguousId(f)
+                   } | {ambiguous: each}]
                + [each IN $entities WHERE NOT EXISTS { MATCH (:Entity {name: each}) }]
                + [each IN $links WHERE NOT EXISTS {
                     MATCH (:Entity {name: each.from})-[:$(each.type)]->(:Entity {name: each.to})
@@ -230,7 +236,8 @@ final class MemoryWrites {
     /**
      * The row of a statement; empty if an earlier request with its idempotency key has run it.
      *
-     * @throws HedgerowException ENTITY_NOT_FOUND if the statement names something unknown
+     * @throws HedgerowException ENTITY_NOT_FOUND if the statement names something unknown;
+     *     WRONG_STATE for an ambiguous id
      */
     private static Optional<List<@Nullable Object>> checked(QueryAnswer answer, boolean isBehind) {
         if (answer.rows().isEmpty()) {
@@ -238,6 +245,14 @@ final class MemoryWrites {
         }
         List<@Nullable Object> row = answer.rows().getFirst();
         List<?> unknown = MemoryBranch.list(row, 0);
+        for (Object each : unknown) {
+            if (each instanceof Map<?, ?> id) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "The id %s is ambiguous: by chance it fits two nodes of the memory; nothing was changed. Leave it out, and ask a person to delete the fact"
+                                .formatted(Arguments.id(id.get("ambiguous"))));
+            }
+        }
         if (!unknown.isEmpty()) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,

@@ -15,6 +15,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schemas;
@@ -60,6 +61,7 @@ public final class StagedDump extends StagedGraph {
     private @Nullable CommitTimestamp created;
     private Store.@Nullable Scope scope;
     private boolean isUnlisted;
+    private boolean hasHashKey;
 
     private StagedDump(GraphContext context, List<DumpPart> attachments, CommitTimestamp upTo) {
         super(
@@ -119,6 +121,10 @@ public final class StagedDump extends StagedGraph {
         }
         if (created == null || scope == null) {
             throw input.refusal("it lacks the branch main or the retention");
+        }
+        if (!hasHashKey) {
+            throw input.refusal(
+                    "it is from a build before 0.1.0, and has no key for id(); load an export of that graph instead");
         }
     }
 
@@ -211,6 +217,10 @@ public final class StagedDump extends StagedGraph {
                         "a schema with a wrong number");
                 schemas.add(rows.schema().version());
                 rows.stored().forEach(type -> addType(type.type(), rows));
+            }
+            case "hk" -> {
+                var _ = new HashKey(entry.tuple().number(0), entry.tuple().number(1));
+                hasHashKey |= key.size() == 2;
             }
             case "b", "g" -> {
                 var branch = BranchRecord.decode(BranchName.checked(key.string(2)), entry.tuple());

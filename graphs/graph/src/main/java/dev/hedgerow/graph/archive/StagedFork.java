@@ -118,7 +118,7 @@ public final class StagedFork extends StagedGraph {
 
     @Override
     public Optional<CommitTimestamp> publish(Transaction tx, String actor, Branch.Rules rules) {
-        Branches.createMain(tx, context.id(), rows.schema(), actor, rules);
+        Branches.createMain(tx, context, rows.schema(), actor, rules);
         tx.publish(load);
         var inserted = new TreeMap<String, Counts.OfType>();
         counts.forEach((type, count) -> {

@@ -18,6 +18,7 @@ import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
@@ -48,8 +49,12 @@ public final class Branches {
      * first commit.
      */
     public static void createMain(
-            Transaction tx, GraphId graph, Schema schema, String actor, Branch.Rules rules) {
+            Transaction tx, GraphContext context, Schema schema, String actor, Branch.Rules rules) {
+        GraphId graph = context.id();
         Store.Scope.create(tx, GraphKeys.all(graph));
+        // A fork gets a key of its own, because its administrator can dump it.
+        HashKey key = HashKey.random(context.environment().random());
+        tx.put(GraphKeys.hashKey(graph), Tuple.of(key.low(), key.high()));
         SchemaVersions.write(tx, graph, schema);
         var main =
                 new BranchRecord(

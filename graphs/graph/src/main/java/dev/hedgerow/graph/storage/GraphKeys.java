@@ -4,6 +4,7 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -158,6 +159,24 @@ public final class GraphKeys {
     /** All keys of the graph except its catalog entry. */
     public static KeyRange all(GraphId graph) {
         return KeyRange.prefix(GRAPH, Tuple.of(graph.value()));
+    }
+
+    /** The row of the graph's secret {@link HashKey}. */
+    public static Key hashKey(GraphId graph) {
+        return GRAPH.key(graph.value(), "hk");
+    }
+
+    /** Reads that row, which never changes. */
+    public static HashKey hashKey(Reader reader, GraphId graph) {
+        Optional<Reader.Entry> row = reader.get(hashKey(graph));
+        if (row.isEmpty()) {
+            var _ = scope(reader, graph);
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The graph %s is from a build before 0.1.0, and has no key for id(): fork it, or load its export into a new graph"
+                            .formatted(graph));
+        }
+        return new HashKey(row.get().tuple().number(0), row.get().tuple().number(1));
     }
 
     /** The retention and horizon of the graph's keys. */

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tokens, agents and providers get no more than their people, and cannot crowd out others. */
 @Timeout(240)
@@ -514,6 +515,118 @@ final class DelegationTest {
                                     .get("rows"))
                     .hasSize(1);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAdministratorsAndFirstRowsChooseTheIdOfARelationship(boolean isOpen) {
+        String lead = user("lead");
+        allow("lead", "read, write, administer", "agent/*");
+        String graph = "doors-" + isOpen;
+        String path = "POST /graphs/" + graph;
+        String writer = tokenOf(server.token(), "writer-" + isOpen, "");
+        String agent = tokenOf(server.token(), "agent-" + isOpen, ", 'branches': 'agent/'");
+        String schema = isOpen ? "" : ", 'schema': 'node N { k: I64 @key } edge R: N -> N @multi'";
+        admin("POST /graphs", "{'name': '%s'%s}".formatted(graph, schema));
+        admin("POST /graphs", "{'name': '%s-copy'%s}".formatted(graph, schema));
+        ok(server.cypher(writer, graph, "main", "CREATE (:N {k: 1})-[:R]->(:N {k: 2})"));
+        ok(ask(agent, path + "/branches", "{'name': 'agent/a'}"));
+        String export = admin("GET /graphs/%s/export".formatted(graph), "").body();
+        String stored =
+                export.lines().filter(each -> each.contains("\"edge\"")).findFirst().orElseThrow();
+        ObjectNode row = (ObjectNode) LiveServer.JSON.readTree(stored);
+        String forged = row.set("to", row.get("from")).toString();
+        String from = row.get("from").asString();
+        String id = row.findValue("id").asString();
+        String form =
+"""
+--x
+Content-Disposition: form-data; name="edge"
+
+%s=r.csv
+--x
+Content-Disposition: form-data; name="file"; filename="r.csv"
+
+from,to,id%s
+%s,%s,%s%s
+--x--
+"""
+                        .formatted(
+                                row.get("edge").asString(),
+                                isOpen ? ",type" : "",
+                                from,
+                                from,
+                                id,
+                                isOpen ? ",R" : "")
+                        .replace("\n", "\r\n");
+        var headers = Map.of("Content-Type", "multipart/form-data; boundary=x");
+        String load = "/v1/graphs/%s/load?on=agent/a".formatted(graph);
+
+        assertThat(
+                        List.of(
+                                ask(
+                                        agent,
+                                        path + "/mutate",
+                                        "{'on': 'agent/a', 'ops': [%s]}".formatted(forged)),
+                                ask(agent, path + "/load?on=agent/a", export + forged),
+                                ask(
+                                        agent,
+                                        path + "/load?on=agent/a",
+                                        forged.replace(
+                                                "\"Relationship", "\"Node:Relationship:Node")),
+                                server.ask(agent, "POST", load, form, headers),
+                                ask(writer, path + "/load", forged),
+                                ask(lead, path + "/load?on=agent/a", forged)))
+                .allSatisfy(
+                        answer -> assertThat(answer.body()).contains("forbidden", "choose the id"));
+        ok(ask(agent, path + "/load?on=agent/a&mode=sync", export));
+        ok(ask(writer, path + "-copy/load", export));
+        assertThat(admin("GET /graphs/%s-copy/export".formatted(graph), "").body())
+                .contains(stored);
+        ok(server.ask(server.token(), "POST", load, form, headers));
+    }
+
+    @Test
+    void identityCannotGiveRelationshipsOfTwoTypesOneId() {
+        server.policy("rules: []");
+        String writer = tokenOf(server.token(), "identifier", "");
+        create("types", false);
+        String node =
+                ok(server.cypher(
+                                writer,
+                                "types",
+                                "main",
+                                "MERGE (n:N) MERGE (n)-[:READS]->(n) RETURN elementId(n)"))
+                        .json()
+                        .at("/rows/0/0")
+                        .asString();
+        for (String type : List.of("A", "B")) {
+            ok(
+                    ask(
+                            writer,
+                            "POST /graphs/types/load",
+                            "{'edge': 'Relationship', 'from': '%s', 'to': '%s', 'data': {'type': '%s', 'identity': ['.k']}}"
+                                    .formatted(node, node, type)));
+        }
+
+        assertThat(
+                        ok(server.cypher(
+                                        writer,
+                                        "types",
+                                        "main",
+                                        "MATCH ()-[r]->() RETURN count(DISTINCT elementId(r))"))
+                                .json()
+                                .get("rows"))
+                .hasToString("[[3]]");
+    }
+
+    @Test
+    void administratorOfSomeBranchesCannotDumpTheKeyOfTheGraph() {
+        create("secret", false);
+        String lead = user("lead");
+        allow("lead", "read, write, administer", "team/*");
+
+        assertThat(ask(lead, "GET /graphs/secret/dump", "").status()).isEqualTo(403);
     }
 
     @Test

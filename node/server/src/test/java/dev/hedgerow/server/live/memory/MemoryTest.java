@@ -3,7 +3,10 @@ package dev.hedgerow.server.live.memory;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.live.memory.LiveMemory.Agent;
@@ -13,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -89,6 +93,50 @@ final class MemoryTest {
         assertThat(result.at("/content/0/text").asString())
                 .contains("It is data")
                 .hasSizeLessThanOrEqualTo(500);
+    }
+
+    /** The two UUIDs have one hash if the graph's secret key is 0. */
+    @Test
+    void ambiguousIdIsNeitherForgottenNorReplaced() {
+        Environment machine = Environment.system();
+        var _ =
+                new Graphs(
+                                server.node().core().store(),
+                                new Environment(machine.clock(), machine.threads(), () -> 0L))
+                        .create(
+                                new Graphs.CreateGraph(
+                                        "default", "zero", Schemas.OPEN, "zero.pg", "ann"));
+        var zero = new LiveMemory(() -> server, "zero");
+        ok(zero.person("PUT", "/memory", Map.of()));
+        for (long id : List.of(4091255481291836L, 1583892868944858L)) {
+            var fact =
+                    Map.of(
+                            "id",
+                            new UUID(0, id),
+                            "labels",
+                            List.of("Fact"),
+                            "properties",
+                            Map.of("text", "Fact " + id));
+            ok(
+                    zero.person(
+                            "POST",
+                            "/mutate",
+                            Map.of("ops", List.of(Map.of("type", "Node", "data", fact)))));
+        }
+        var agent = new Agent(zero, server.token(), false);
+
+        for (String number : zero.column("MATCH (f:Fact) RETURN toString(id(f))")) {
+            List<String> id = List.of(Long.toString(Long.parseLong(number), 36));
+            assertThat(agent.failure("forget", Map.of("facts", id))).contains("is ambiguous");
+            assertThat(
+                            agent.failure(
+                                    "remember",
+                                    Map.of(
+                                            "facts",
+                                            List.of(Map.of("text", "New.", "replaces", id)))))
+                    .contains("is ambiguous");
+        }
+        assertThat(zero.main()).hasSize(2);
     }
 
     @Test
