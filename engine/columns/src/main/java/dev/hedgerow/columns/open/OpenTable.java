@@ -209,9 +209,12 @@ record OpenTable(
     long numericId(UUID id, int row) {
         long hash = hash(id);
         boolean yields =
-                others(hash, row)
-                        .anyMatch(other ->
-                                id(other).equals(id) ? other < row : id(other).compareTo(id) < 0);
+                index.onlyRow((int) hash) != row
+                        && others(hash, row)
+                                .anyMatch(other ->
+                                        id(other).equals(id)
+                                                ? other < row
+                                                : id(other).compareTo(id) < 0);
         return yields ? HASHES | row : hash;
     }
 
