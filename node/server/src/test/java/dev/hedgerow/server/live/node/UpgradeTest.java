@@ -46,6 +46,7 @@ class UpgradeTest {
                     "MATCH (n) RETURN labels(n), properties(n) ORDER BY n.id",
                     "MATCH (a)-[r]->(b) RETURN a.id, type(r), properties(r), b.id ORDER BY a.id",
                     "MATCH (n:Note {id: 2}) RETURN n.due.year, n.seen",
+                    "MATCH (a)-[r]->() RETURN id(a), id(r)",
                     "CALL db.index.fulltext.queryNodes('texts', 'hawthorn') YIELD node RETURN node.id",
                     "CALL db.index.vector.queryNodes('near', 1, [0.0, 1.0]) YIELD node RETURN node.id");
 
