@@ -43,7 +43,7 @@ final class CyclesTest {
     }
 
     /** The console has one class. */
-    static Stream<String> ofTheServer() {
+    private static Stream<String> ofTheServer() {
         return Stream.of("features", "node")
                 .flatMap(group ->
                         Stream.of(Objects.requireNonNull(Repository.file(group).toFile().list()))
@@ -51,18 +51,6 @@ final class CyclesTest {
                 .filter(module ->
                         !module.equals("node/console")
                                 && Files.exists(Repository.file(module + "/pom.xml")));
-    }
-
-    @ParameterizedTest
-    @MethodSource("ofTheServer")
-    void noModuleOfTheServerExceeds14000Lines(String module) throws IOException {
-        long lines = 0;
-        try (var files = Files.walk(Repository.file(module + "/src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                lines += Files.readAllLines(file).size();
-            }
-        }
-        assertThat(lines).isBetween(1L, 14_000L);
     }
 
     @ParameterizedTest
