@@ -280,7 +280,10 @@ def test_node_is_private_and_its_console_link_works_once(shared: hedgerow.LocalC
     assert (shared.directory / "token").stat().st_mode & 0o077 == 0
 
 
-def test_folder_with_an_emoji_and_placeholders_opens_and_hides_from_git(tmp_path: Path) -> None:
+def test_folder_with_an_emoji_and_placeholders_opens_in_the_c_locale_and_hides_from_git(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("LC_ALL", "C")
     directory = tmp_path / "notes \U0001f331" / "data"
     directory.mkdir(parents=True)
     for name in (".gitkeep", ".DS_Store"):
@@ -401,8 +404,9 @@ def test_link_and_commands_of_an_agent_work_after_its_conversation(tmp_path: Pat
             node = pid(directory)
             link, code = opened.read_text().split("url=")[1].rstrip('">').split("#code=")
             assert link == answer["link"]
-            with httpx.Client(trust_env=False, headers={"Sec-Fetch-Site": "same-origin"}) as page:
-                page.post(link.split("/g/")[0] + "/v1/session", json={"code": code})
+            with httpx.Client(trust_env=False) as page:
+                session = page.post(link.split("/g/")[0] + "/v1/session", json={"code": code})
+                page.headers["Hedgerow-Session"] = session.json()["secret"]
                 assert page.get(link.replace("/g/", "/v1/graphs/")).json()["state"] == "open"
 
                 shown = run(answer["next_step"].split("or with: ")[1])
