@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows empty if they were streamed
  * @param counters what the statement has created, deleted and set
- * @param commit the commit of a statement that has changed rows outside of an explicit transaction
+ * @param commit the commit of a statement that has changed the graph outside of an explicit
+ *     transaction
  * @param warnings about labels, types and properties that the statement reads and the graph lacks
  * @param plan the plan of {@code EXPLAIN} and {@code PROFILE}: step, details, estimate, and the
  *     measured rows and milliseconds

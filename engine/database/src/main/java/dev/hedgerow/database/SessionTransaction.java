@@ -112,7 +112,7 @@ public final class SessionTransaction implements AutoCloseable {
     /**
      * Makes the changes durable and visible, and ends the transaction.
      *
-     * @return the commit; empty if no row has changed
+     * @return the commit; empty if the graph has not changed
      * @throws HedgerowException TRANSACTION_CONFLICT; ROWS_INVALID; WRONG_STATE if the transaction
      *     has ended
      */

@@ -99,7 +99,8 @@ public record QueryAnswer(
                 version, names, List.of(row), false, committed, milliseconds, command, warnings);
     }
 
-    QueryAnswer committedAs(WriteOutcome.Committed commit) {
+    /** Returns this answer with the commit of its statement. */
+    public QueryAnswer committedAs(WriteOutcome.Committed commit) {
         return new QueryAnswer(
                 version,
                 columns,

@@ -201,7 +201,7 @@ public final class CypherResource {
                 if (stream.answer().isEmpty()) {
                     return stream(call, transaction, statement, views.apply(stream.commit()));
                 }
-                answer = stream.answer().get();
+                answer = transaction.withSchemaCommit(stream.answer().get());
             } else {
                 answer = transaction.answer(query);
             }

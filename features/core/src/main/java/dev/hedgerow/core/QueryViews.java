@@ -86,6 +86,9 @@ record QueryViews(
         return new QueryResult.Summary(
                 answer.truncated(),
                 answer.committed()
+                        // A command changes no rows, and empty counts would say that it had no
+                        // effect.
+                        .filter(_ -> answer.command().isEmpty())
                         .map(commit ->
                                 new QueryResult.Written(
                                         GraphViews.counts(commit.counts()), commit.replayed())),

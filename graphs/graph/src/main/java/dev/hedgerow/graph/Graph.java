@@ -470,6 +470,15 @@ public final class Graph {
     }
 
     /**
+     * The commit that gave a branch a version of its schema.
+     *
+     * @param before a commit of the branch with an earlier version
+     */
+    public Commit firstWithSchema(String branch, int schemaVersion, CommitTimestamp before) {
+        return history.firstWithSchema(branch, schemaVersion, before);
+    }
+
+    /**
      * Lists the commits before the given commit that changed a node or edge of a branch, newest
      * first, each with its old and new state. An entry that is not complete ends the list.
      */

@@ -73,27 +73,29 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
     /**
      * Makes all edits as one commit, or none, and returns when their rules hold.
      *
-     * @return whether they change the schema
+     * @return the commit; empty if they do not change the schema
      * @throws HedgerowException those of {@link #authorize} and {@link RuleEdit#apply};
      *     DEADLINE_EXCEEDED while the operation continues
      */
-    boolean apply(Access access, Graph graph, ViewAddress at, List<RuleEdit> edits) {
+    Optional<CommitTimestamp> apply(
+            Access access, Graph graph, ViewAddress at, List<RuleEdit> edits) {
         String branch = authorize(access, graph, at, edits, true);
+        CommitTimestamp before = graph.head(branch);
         OperationId id =
                 operations.enqueue(
                         this,
                         new Request(
                                 graph.id().value(), branch, graph.branch(branch).created(), edits),
                         access.origin());
-        return hasChanged(id, operations.await(id, WAIT_MAX));
+        ApplySchema.AppliedSchema applied = applied(id, operations.await(id, WAIT_MAX));
+        return applied.steps().isEmpty()
+                ? Optional.empty()
+                : Optional.of(graph.firstWithSchema(branch, applied.version(), before).id());
     }
 
-    private static boolean hasChanged(OperationId id, Operation operation) {
+    private static ApplySchema.AppliedSchema applied(OperationId id, Operation operation) {
         if (operation.state() == State.SUCCEEDED) {
-            return !Operations.output(operation, ApplySchema.AppliedSchema.class)
-                    .orElseThrow()
-                    .steps()
-                    .isEmpty();
+            return Operations.output(operation, ApplySchema.AppliedSchema.class).orElseThrow();
         }
         if (!operation.state().ended()) {
             throw HedgerowException.of(

@@ -3,9 +3,11 @@ package dev.hedgerow.database.host;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -58,6 +60,7 @@ public final class CheckedTransaction implements AutoCloseable {
     private final GraphTransaction transaction;
     private final List<RuleEdit> edits = new ArrayList<>();
     private Optional<Schema> pending = Optional.empty();
+    private volatile Optional<CommitTimestamp> schemaCommit = Optional.empty();
     private Command.@Nullable OfDatabase ofDatabase;
     private boolean hasStatement;
 
@@ -243,7 +246,16 @@ public final class CheckedTransaction implements AutoCloseable {
             dependencies.add(answer.version().epoch());
             checkResult();
         }
-        return answer;
+        return withSchemaCommit(answer);
+    }
+
+    /** The answer of a command is made before its execution, and so lacks its commit. */
+    public QueryAnswer withSchemaCommit(QueryAnswer answer) {
+        return schemaCommit
+                .filter(_ -> answer.committed().isEmpty())
+                .map(commit ->
+                        answer.committedAs(new WriteOutcome.Committed(commit, Counts.NONE, false)))
+                .orElse(answer);
     }
 
     private WriteAccess writes(QueryRequest request) {
@@ -306,21 +318,26 @@ public final class CheckedTransaction implements AutoCloseable {
     /** Returns whether the command changes anything. */
     private boolean begin(Command command) {
         requireCommands();
-        if (settings.isAutoCommit()) {
-            return commands.execute(call(), command);
-        }
         if (command instanceof Command.OfDatabase change) {
+            if (settings.isAutoCommit()) {
+                return commands.execute(call(), change);
+            }
             if (hasStatement) {
                 throw forbidden(ALONE);
             }
             ofDatabase = change;
             return commands.check(call(), change);
         }
-        return edit(List.of(command));
+        return change(List.of(command));
     }
 
-    private void change(List<Command> all) {
-        var _ = settings.isAutoCommit() ? commands.execute(call(), all) : edit(all);
+    private boolean change(List<Command> all) {
+        if (!settings.isAutoCommit()) {
+            return edit(all);
+        }
+        Optional<CommitTimestamp> commit = commands.execute(call(), all);
+        schemaCommit = commit.or(() -> schemaCommit);
+        return commit.isPresent();
     }
 
     private boolean edit(List<Command> all) {
@@ -499,10 +516,11 @@ public final class CheckedTransaction implements AutoCloseable {
     public void commit(Duration timeout) {
         if (ofDatabase != null || !edits.isEmpty()) {
             check();
-            var _ =
-                    ofDatabase != null
-                            ? commands.execute(call(), ofDatabase)
-                            : commands.commit(call(), List.copyOf(edits));
+            if (ofDatabase != null) {
+                var _ = commands.execute(call(), ofDatabase);
+            } else {
+                schemaCommit = commands.commit(call(), List.copyOf(edits));
+            }
             return;
         }
         var _ =
@@ -512,9 +530,9 @@ public final class CheckedTransaction implements AutoCloseable {
                 });
     }
 
-    /** Returns the commit of the transaction, if it has changed rows. */
+    /** Returns the commit of the transaction, if it has changed rows, indexes or constraints. */
     public Optional<CommitTimestamp> committed() {
-        return transaction.committed();
+        return transaction.committed().or(() -> schemaCommit);
     }
 
     @Override

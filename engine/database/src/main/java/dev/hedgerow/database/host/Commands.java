@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
@@ -35,26 +36,23 @@ public final class Commands {
         this.rules = rules;
     }
 
-    /** Executes a command, and returns whether it has changed anything. */
-    public boolean execute(Call call, Command command) {
-        if (command instanceof Command.OfDatabase change) {
-            if (!check(call, change)) {
-                return false;
-            }
-            return switch (change) {
-                case Command.CreateDatabase create ->
-                        create(call.access(), create.name(), create.ifNotExists());
-                case Command.ChangeUser user -> call.access().catalog().changeUser(user);
-                case Command.DropDatabase drop -> drop(call.access(), drop);
-            };
-        }
-        return execute(call, List.of(command));
+    /** Executes a command, and returns whether it has changed the catalog. */
+    boolean execute(Call call, Command.OfDatabase change) {
+        return check(call, change)
+                && switch (change) {
+                    case Command.CreateDatabase create ->
+                            create(call.access(), create.name(), create.ifNotExists());
+                    case Command.ChangeUser user -> call.access().catalog().changeUser(user);
+                    case Command.DropDatabase drop -> drop(call.access(), drop);
+                };
     }
 
-    /** Executes commands for indexes and constraints as one commit. */
-    public boolean execute(Call call, List<Command> commands) {
+    /**
+     * Executes commands for indexes and constraints as one commit; empty if they have no effect.
+     */
+    Optional<CommitTimestamp> execute(Call call, List<Command> commands) {
         List<RuleEdit> edits = commands.stream().map(RuleEdit::of).toList();
-        return check(call, edits, Optional.empty()).isPresent() && commit(call, edits);
+        return check(call, edits, Optional.empty()).flatMap(_ -> commit(call, edits));
     }
 
     /**
@@ -82,8 +80,8 @@ public final class Commands {
         }
     }
 
-    /** Makes checked edits as one commit, and returns whether they have changed anything. */
-    boolean commit(Call call, List<RuleEdit> edits) {
+    /** Makes checked edits as one commit; empty if they have no effect. */
+    Optional<CommitTimestamp> commit(Call call, List<RuleEdit> edits) {
         return rules.apply(call.access(), call.graph(), call.at(), edits);
     }
 

@@ -27,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
@@ -91,9 +90,7 @@ public final class History {
     static Commit lastChange(
             GraphContext context, BranchSnapshot view, Ref row, CommitTimestamp written) {
         int schemaVersion = view.branch().schemaVersion();
-        LongFunction<Commit> upTo =
-                time -> log(view, Optional.of(new CommitTimestamp(time).next()), 1).getFirst();
-        Commit writer = upTo.apply(written.value());
+        Commit writer = upTo(view, written.value());
         if (writer.schemaVersion() == schemaVersion
                 || !context.history()
                         .isRedefined(
@@ -102,12 +99,27 @@ public final class History {
                                 row.type())) {
             return writer;
         }
+        return firstWithSchema(view, schemaVersion, written);
+    }
+
+    private static Commit upTo(BranchSnapshot view, long time) {
+        return log(view, Optional.of(new CommitTimestamp(time).next()), 1).getFirst();
+    }
+
+    public Commit firstWithSchema(String branch, int schemaVersion, CommitTimestamp before) {
+        try (var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch))) {
+            return firstWithSchema(open, schemaVersion, before);
+        }
+    }
+
+    private static Commit firstWithSchema(
+            BranchSnapshot view, int schemaVersion, CommitTimestamp before) {
         // the versions of a branch only grow, so bisection finds the first commit with this one
-        long earlier = written.value();
+        long earlier = before.value();
         Commit first = log(view, Optional.empty(), 1).getFirst();
         while (earlier + 1 < first.id().value()) {
             long middle = earlier + (first.id().value() - earlier) / 2;
-            Commit found = upTo.apply(middle);
+            Commit found = upTo(view, middle);
             if (found.schemaVersion() >= schemaVersion) {
                 first = found;
             } else {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.neo4j.driver.AccessMode;
+import org.neo4j.driver.Bookmark;
 import org.neo4j.driver.SessionConfig;
 import org.neo4j.driver.exceptions.Neo4jException;
 import tools.jackson.databind.JsonNode;
@@ -134,6 +135,56 @@ final class CypherPortsTest {
                     server.get("/v1/graphs/%s/commits".formatted(graph)).json().at("/commits/0");
             return commit.get("actor").asString() + ": " + commit.get("message").asString();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void commandForAnIndexNamesItsOwnCommit(Port port) {
+        var ann = Writer.of(port, "index");
+        String cypher = "CREATE FULLTEXT INDEX notes FOR (n:Note) ON EACH [n.body]";
+        String path = "/v1/graphs/" + ann.graph();
+
+        String answer =
+                switch (port) {
+                    case REST, REST_STREAM ->
+                            server.ask(
+                                            ann.token(),
+                                            "POST",
+                                            path + "/query",
+                                            Map.of("cypher", cypher),
+                                            Map.of(
+                                                    "Accept",
+                                                    port == Port.REST
+                                                            ? "application/json"
+                                                            : "application/x-ndjson"))
+                                    .body();
+                    case MCP ->
+                            server.tool(
+                                            ann.token(),
+                                            "write",
+                                            Map.of(
+                                                    "graph",
+                                                    ann.graph(),
+                                                    "branch",
+                                                    "main",
+                                                    "cypher",
+                                                    cypher))
+                                    .body();
+                    case BOLT -> {
+                        try (var drivers = new BoltDrivers();
+                                var session =
+                                        drivers.connect(bolt, ann.graph(), ann.token()).session()) {
+                            var _ = session.run(cypher).consume();
+                            yield session.lastBookmarks().stream()
+                                    .map(Bookmark::value)
+                                    .toList()
+                                    .toString();
+                        }
+                    }
+                };
+
+        assertThat(answer)
+                .contains(server.get(path + "/commits").json().at("/commits/0/commit").asString());
     }
 
     @ParameterizedTest
