@@ -51,6 +51,7 @@ export const LeaveOutButton = ({ what, onClick }: { what: string; onClick: () =>
 const Name = ({ of }: { of: Caption }) => (
     <>
         <Text of={of.text} inline /> {of.key && <code className="chip warn">{of.key}</code>}
+        {of.warning && <bdi className="chip warn">{of.warning}</bdi>}
     </>
 );
 

@@ -44,8 +44,11 @@ public record ChangeView(
      * @param label as that of a row
      * @param key only if another node of the page, or of a review or its target, has a caption that
      *     looks the same
+     * @param warning only if the text or a key mixes scripts, such as {@code mixes Latin and
+     *     Cyrillic}
      */
-    public record Caption(String label, String text, Optional<String> key) {}
+    public record Caption(
+            String label, String text, Optional<String> key, Optional<String> warning) {}
 
     /**
      * A property before and after the change; absent where the row has none.

@@ -4,6 +4,7 @@ import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import java.text.Normalizer;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -44,6 +46,7 @@ public final class Captions {
     private final Map<String, String> properties;
     private final Map<NodeKey, String> texts = new HashMap<>();
     private final Map<NodeKey, String> labels = new HashMap<>();
+    private final Map<NodeKey, String> warnings = new HashMap<>();
     private final Map<String, String> shared = new HashMap<>();
     private final Set<NodeKey> ends = new HashSet<>();
     private final Set<NodeKey> ambiguous = new HashSet<>();
@@ -234,15 +237,59 @@ public final class Captions {
     private String text(NodeKey key, ChangedRow.State node) {
         labels.put(key, shared.computeIfAbsent(node.label(), label -> label));
         Optional<String> property = property(node);
-        String text =
-                property.map(name -> String.valueOf(node.properties().get(name)))
-                        .orElseGet(() -> key(key));
+        String text = caption(key, node, property);
+        MixedScripts.of(Excerpts.cut(text, LENGTH_MAX))
+                .map(scripts -> "mixes " + scripts)
+                .or(() -> mixedKey(key.key(), node))
+                .ifPresent(warning -> warnings.put(key, warning));
         // a key would only repeat a caption that is the key
         if (property.isPresent() && !text.equals(key(key))) {
             naming.add(property.get());
             named.add(key);
         }
         return Excerpts.cut(text, LENGTH_MAX);
+    }
+
+    private static String caption(NodeKey key, ChangedRow.State node, Optional<String> property) {
+        return property.map(name -> String.valueOf(node.properties().get(name)))
+                .orElseGet(() -> key(key));
+    }
+
+    /** A warning about the first part of a row's key, or unique value, that mixes scripts. */
+    static Optional<String> mixedKey(List<Object> key, ChangedRow.State row) {
+        return Stream.concat(key.stream(), unique(row).values().stream())
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .flatMap(text ->
+                        MixedScripts.of(text)
+                                .map(scripts ->
+                                        "key %s mixes %s"
+                                                .formatted(
+                                                        ValueTexts.of(
+                                                                Excerpts.cut(text, LENGTH_MAX)),
+                                                        scripts))
+                                .stream())
+                .findFirst();
+    }
+
+    private static Map<String, Object> unique(ChangedRow.State row) {
+        var values = new TreeMap<String, Object>();
+        for (String name : row.unique()) {
+            Optional.ofNullable(row.properties().get(name))
+                    .ifPresent(value -> values.put(name, value));
+        }
+        return values;
+    }
+
+    /**
+     * What identifies a node for a reader, besides its key: the labels, the caption and the unique
+     * values. It does not depend on the nodes that were added.
+     */
+    public String identity(Node node) {
+        var state = ChangedRow.State.of(node.type(), node.values());
+        String caption = caption(node.entity(), state, property(state));
+        return ValueTexts.of(
+                List.of(state.label(), Excerpts.cut(caption, LENGTH_MAX), unique(state)));
     }
 
     private static String key(NodeKey node) {
@@ -271,6 +318,7 @@ public final class Captions {
                                 (node.type().equals(OpenRow.NODE)
                                                 ? ""
                                                 : ValueTexts.escaped(node.type()))
-                                        + ValueTexts.of(node.key())));
+                                        + ValueTexts.of(node.key())),
+                Optional.ofNullable(warnings.get(node)));
     }
 }

@@ -6,6 +6,7 @@ import dev.hedgerow.api.ChangeView.Field;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
@@ -225,6 +226,9 @@ public final class ChangeViews {
         if (!named.isEmpty()) {
             parts.add("also " + String.join(", ", named));
         }
+        if (row.change().key() instanceof EntityKey.EdgeKey edge) {
+            Captions.mixedKey(edge.key(), row.last()).ifPresent(parts::add);
+        }
         return String.join(", ", parts);
     }
 
@@ -232,7 +236,8 @@ public final class ChangeViews {
         return caption.label()
                 + " "
                 + ValueTexts.quoted(caption.text())
-                + caption.key().map(key -> " " + key).orElse("");
+                + caption.key().map(key -> " " + key).orElse("")
+                + caption.warning().map(warning -> " (" + warning + ")").orElse("");
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.DescribedStep;
 import java.util.List;
 import java.util.Map;
 
@@ -19,8 +19,8 @@ import java.util.Map;
  *     or search indexes it changes
  * @param schema how the merge changes the schema
  * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
- * @param changes the digest of the changed rows and the schema steps; empty if it {@link
- *     #isRefused}
+ * @param changes the digest of the changed rows, their captions and the schema steps; empty if it
+ *     {@link #isRefused}
  */
 record Effect(
         CommitTimestamp from,
@@ -30,7 +30,7 @@ record Effect(
         List<Violation> violations,
         Checks.Result checks,
         List<String> changedChecks,
-        List<SchemaStep> schema,
+        List<DescribedStep> schema,
         List<String> brokenQueries,
         String changes) {
     public Effect {

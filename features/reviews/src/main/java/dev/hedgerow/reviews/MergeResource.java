@@ -168,9 +168,9 @@ final class MergeResource {
                                 principal,
                                 graph,
                                 preview.changes(),
-                                List.of(preview.from(), preview.into())),
-                preview.schemaSteps().stream()
-                        .map(step -> ValueTexts.visible(step.description()))
+                                List.of(preview.into(), preview.from())),
+                preview.describedSteps().stream()
+                        .map(step -> ValueTexts.visible(step.text()))
                         .toList(),
                 conflicts.stream().map(ConflictViews::conflict).toList(),
                 preview.inConflict(),

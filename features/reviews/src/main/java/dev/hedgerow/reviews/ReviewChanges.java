@@ -8,7 +8,6 @@ import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewGroupsRequest;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphSettings;
@@ -150,13 +149,13 @@ final class ReviewChanges {
             Supplier<ReviewIndex> build =
                     () ->
                             rows * ReviewIndex.ROW_BYTES > CACHE_BYTES
-                                    ? ReviewIndex.byType(graph, merge, target, source)
+                                    ? ReviewIndex.byType(graph, merge, target, source, captions)
                                     : ReviewIndex.of(
                                             graph,
                                             merge,
                                             target,
                                             source,
-                                            new Captions(captions),
+                                            captions,
                                             new Namesakes(core.queries(), principal, graph, target),
                                             CACHE_BYTES);
             ReviewIndex index = turns.take(version, () -> cached(principal, version, build));
@@ -252,7 +251,7 @@ final class ReviewChanges {
                                                 principal,
                                                 request.graph(),
                                                 preview.changes(),
-                                                List.of(preview.from(), preview.into())),
+                                                List.of(preview.into(), preview.from())),
                                 preview.next());
                     }
                     Iterator<Row> rest =

@@ -2,7 +2,10 @@ package dev.hedgerow.reviews;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.core.Captions;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphQueries;
+import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.SavedQuery;
@@ -24,6 +27,7 @@ import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +63,7 @@ final class ReviewEffects {
                             Optional.empty())
                     .visible();
 
+    private final Store store;
     private final Queries queries;
     private final Checks checks;
     private final Clock clock;
@@ -71,9 +76,15 @@ final class ReviewEffects {
 
     /**
      * @param epoch changes with an erasure, which edits commits
+     * @param captions by label, the property that names its nodes
      * @param isSlow whether it took longer than a list may
      */
-    private record Kept(MergeRequest merge, long epoch, Effect effect, boolean isSlow) {
+    private record Kept(
+            MergeRequest merge,
+            long epoch,
+            Map<String, String> captions,
+            Effect effect,
+            boolean isSlow) {
         boolean hasResolutionsOf(MergeRequest other) {
             return merge.resolutions().equals(other.resolutions())
                     && merge.otherwise().equals(other.otherwise())
@@ -88,10 +99,11 @@ final class ReviewEffects {
         }
     }
 
-    ReviewEffects(Queries queries, Checks checks, Clock clock) {
-        this.clock = clock;
+    ReviewEffects(Core core, Checks checks) {
+        this.clock = core.environment().clock();
         this.checks = checks;
-        this.queries = queries;
+        this.queries = core.queries();
+        this.store = core.store();
     }
 
     /** What a merge would do now; empty if one of its branches was deleted. */
@@ -127,11 +139,13 @@ final class ReviewEffects {
         try (GraphView target = graph.view(new ViewAddress.Head(merge.into()))) {
             var key = new Key(graph.id(), review);
             long epoch = target.lineage().epoch();
+            Map<String, String> captions = GraphSettings.captions(store, graph.id());
             var heads =
                     new Checked(graph.sourceCommit(merge), target.commit(), Checks.Result.PASSED);
             Optional<Effect> known =
                     Optional.ofNullable(kept.getIfPresent(key))
                             .filter(each -> each.hasResolutionsOf(merge) && each.epoch() == epoch)
+                            .filter(each -> each.captions().equals(captions))
                             .map(Kept::effect)
                             .filter(heads::isAbout);
             if (!isFresh && known.filter(each -> !each.checks().isTransient()).isPresent()) {
@@ -147,7 +161,7 @@ final class ReviewEffects {
                 }
                 effect = refused(heads.from(), heads.into(), e);
             }
-            kept.put(key, new Kept(merge, epoch, effect, quick.passed(clock)));
+            kept.put(key, new Kept(merge, epoch, captions, effect, quick.passed(clock)));
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -202,7 +216,7 @@ final class ReviewEffects {
         }
         try {
             MergePreview then =
-                    charged(principal, () -> graph.previewMerge(merge, NONE, review.intoCommit()));
+                    charged(principal, () -> preview(graph, merge, NONE, review.intoCommit()));
             return then.from().equals(effect.from()) && then.digest().equals(effect.changes());
         } catch (HedgerowException e) {
             if (isRefusal(e)) {
@@ -287,9 +301,16 @@ final class ReviewEffects {
         return queries.withMemory(principal.account(), account -> account.bind(work));
     }
 
+    /** A preview whose digest also covers what the text of a review calls its nodes. */
+    private MergePreview preview(
+            Graph graph, MergeRequest merge, MergePreview.Page page, CommitTimestamp into) {
+        var captions = new Captions(GraphSettings.captions(store, graph.id()));
+        return graph.previewMerge(merge, page.naming(captions::identity), into);
+    }
+
     private Effect unchecked(
             Principal principal, Graph graph, MergeRequest merge, CommitTimestamp into) {
-        MergePreview preview = graph.previewMerge(merge, QUERIES, into);
+        MergePreview preview = preview(graph, merge, QUERIES, into);
         Schema before;
         List<SavedQuery> all;
         try (GraphView view = graph.view(new ViewAddress.Head(merge.into()), into)) {
@@ -304,7 +325,7 @@ final class ReviewEffects {
                 preview.violations(),
                 Checks.Result.PASSED,
                 Checks.changed(preview, before, all),
-                preview.schemaSteps(),
+                preview.describedSteps(),
                 preview.schemaSteps().isEmpty()
                         ? List.of()
                         : broken(principal, before, preview.schema(), all),

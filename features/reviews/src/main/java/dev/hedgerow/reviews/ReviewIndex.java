@@ -121,16 +121,20 @@ record ReviewIndex(
                 : Optional.of(after.isEmpty() ? Change.Kind.DELETED : Change.Kind.UPDATED);
     }
 
-    /** Computes the merge once. The rows count against the current account. */
+    /**
+     * Computes the merge once. The rows count against the current account.
+     *
+     * @param naming by label, the property that gives the caption
+     */
     static ReviewIndex of(
             Graph graph,
             MergeRequest merge,
             GraphView target,
             GraphView source,
-            Captions captions,
+            Map<String, String> naming,
             Captions.Census census,
             long bytesMax) {
-        var collector = new Collector(target, source, captions, bytesMax);
+        var collector = new Collector(target, source, new Captions(naming), bytesMax);
         Optional<ReviewIndex> index;
         try {
             var page = MergePreview.Page.visiting(collector);
@@ -140,7 +144,7 @@ record ReviewIndex(
         }
         return index.orElseGet(() -> {
             collector.clear();
-            return byType(graph, merge, target, source);
+            return byType(graph, merge, target, source, naming);
         });
     }
 
@@ -197,8 +201,13 @@ record ReviewIndex(
     }
 
     /** Keeps only what the groups say, for a merge whose rows do not fit. */
-    static ReviewIndex byType(Graph graph, MergeRequest merge, GraphView target, GraphView source) {
-        var captions = new Captions(Map.of());
+    static ReviewIndex byType(
+            Graph graph,
+            MergeRequest merge,
+            GraphView target,
+            GraphView source,
+            Map<String, String> naming) {
+        var captions = new Captions(naming);
         var types = new ChangeGroups.ByType(captions);
         MergePreview preview =
                 graph.previewMerge(merge, MergePreview.Page.visiting(types), target.commit());

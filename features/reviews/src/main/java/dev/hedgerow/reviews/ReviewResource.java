@@ -69,7 +69,7 @@ public final class ReviewResource {
         this.once = core.once();
         this.events = events;
         this.ids = new Ids(core.environment());
-        this.effects = new ReviewEffects(core.queries(), checks, core.environment().clock());
+        this.effects = new ReviewEffects(core, checks);
     }
 
     /**

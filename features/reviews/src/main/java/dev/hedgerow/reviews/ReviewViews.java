@@ -84,9 +84,9 @@ final class ReviewViews {
                 effect.schema().stream()
                         .map(step ->
                                 new Review.SchemaChange(
-                                        ResponseFormats.word(step.kind()),
-                                        ValueTexts.visible(step.description()),
-                                        ValueTexts.visible(step.effect())))
+                                        ResponseFormats.word(step.step().kind()),
+                                        ValueTexts.visible(step.text()),
+                                        ValueTexts.visible(step.step().effect())))
                         .toList(),
                 effect.brokenQueries());
     }

@@ -3,11 +3,13 @@ package dev.hedgerow.graph;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.DescribedStep;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.store.Key;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -16,22 +18,23 @@ import java.util.function.Predicate;
  * @param from the head of the merged branch
  * @param into the head of the target branch
  * @param schema the schema after the merge; a new version if both branches changed it
- * @param schemaSteps how that differs from the target's current schema, by the numbers of types and
- *     properties
+ * @param describedSteps how that differs from the target's current schema, by the numbers of types
+ *     and properties
  * @param counts the changes without a conflict
  * @param changes a page of these changes
  * @param next the position of the next page of changes; empty on the last page
  * @param conflicts a page of the conflicts without a resolution, ordered by id
  * @param inConflict the number of these conflicts
  * @param violations why the merge would be refused even without a conflict
- * @param digest a hash of all {@linkplain Page#isVisible visible} changes and the schema steps, in
- *     hexadecimal; empty for a preview of the stored changes
+ * @param digest a hash of all {@linkplain Page#isVisible visible} changes, the schema steps and the
+ *     {@linkplain Page#naming names} of nodes, in hexadecimal; empty for a preview of the stored
+ *     changes
  */
 public record MergePreview(
         CommitTimestamp from,
         CommitTimestamp into,
         Schema schema,
-        List<SchemaStep> schemaSteps,
+        List<DescribedStep> describedSteps,
         Counts counts,
         List<Change> changes,
         Optional<String> next,
@@ -47,7 +50,7 @@ public record MergePreview(
                 from,
                 into,
                 schema,
-                schemaSteps,
+                describedSteps,
                 counts,
                 changes.stream().filter(isListed).toList(),
                 next,
@@ -55,6 +58,10 @@ public record MergePreview(
                 inConflict,
                 violations,
                 digest);
+    }
+
+    public List<SchemaStep> schemaSteps() {
+        return describedSteps.stream().map(DescribedStep::step).toList();
     }
 
     /** The approximate heap size of the listed changes. */
@@ -81,16 +88,19 @@ public record MergePreview(
      * @param isVisible whether the changes are the difference between what queries read before and
      *     after the merge, each state under its own schema. Otherwise they are the rows that the
      *     merge writes, under the schema after it.
+     * @param naming what identifies a node for a reader. The digest covers it for the updated
+     *     nodes, and for the ends of changed relationships in the target branch.
      */
     public record Page(
             Difference.Selection changes,
             int conflicts,
             Optional<String> after,
             Optional<Visitor> visitor,
-            boolean isVisible) {
+            boolean isVisible,
+            Optional<Function<Node, String>> naming) {
         /** A page of the stored changes. */
         public Page(Difference.Selection changes, int conflicts, Optional<String> after) {
-            this(changes, conflicts, after, Optional.empty(), false);
+            this(changes, conflicts, after, Optional.empty(), false, Optional.empty());
         }
 
         /**
@@ -98,12 +108,22 @@ public record MergePreview(
          */
         public static Page visiting(Visitor visitor) {
             return new Page(
-                    Difference.Selection.first(0), 0, Optional.empty(), Optional.of(visitor), true);
+                    Difference.Selection.first(0),
+                    0,
+                    Optional.empty(),
+                    Optional.of(visitor),
+                    true,
+                    Optional.empty());
         }
 
         /** The same page of the visible changes. */
         public Page visible() {
-            return new Page(changes, conflicts, after, visitor, true);
+            return new Page(changes, conflicts, after, visitor, true, naming);
+        }
+
+        /** The same page with a digest that also covers the names of nodes. */
+        public Page naming(Function<Node, String> name) {
+            return new Page(changes, conflicts, after, visitor, isVisible, Optional.of(name));
         }
 
         /** The first changes and conflicts. */
@@ -115,7 +135,7 @@ public record MergePreview(
     }
 
     public MergePreview {
-        schemaSteps = List.copyOf(schemaSteps);
+        describedSteps = List.copyOf(describedSteps);
         changes = List.copyOf(changes);
         conflicts = List.copyOf(conflicts);
         violations = List.copyOf(violations);

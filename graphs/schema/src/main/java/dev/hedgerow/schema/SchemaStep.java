@@ -76,11 +76,6 @@ public sealed interface SchemaStep {
         };
     }
 
-    /** The step for a reader who does not have the text of the new schema, such as a reviewer. */
-    default String description() {
-        return toString();
-    }
-
     /** What the step does to existing rows and queries, as a sentence. */
     default String effect() {
         return switch (this) {
@@ -131,11 +126,6 @@ public sealed interface SchemaStep {
         @Override
         public String toString() {
             return "add " + type;
-        }
-
-        @Override
-        public String description() {
-            return "add " + Printer.declaration(type);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.PeekingCursor;
@@ -16,23 +17,27 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.DescribedStep;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCodec;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +51,10 @@ import org.jspecify.annotations.Nullable;
  * the schema before the merge with the same row under the schema after it.
  *
  * <p>Their digest is SHA-256 over the sorted hashes of the rows, because small and large merges
- * find the rows in different orders. The hash of a row covers only the parts that differ. A commit
- * on the target branch therefore changes the digest only if it changes the effect.
+ * find the rows in different orders. The hash of a row covers only the parts that differ, and the
+ * {@linkplain MergePreview.Page#naming names} of its nodes. A commit on the target branch therefore
+ * changes the digest only if it changes the effect, or whom a reader takes it to be about. The ends
+ * of relationships are sorted too, so that each is read once.
  */
 final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -69,6 +76,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
 
     private final ExternalSorter written;
     private final ExternalSorter hashes;
+    private final ExternalSorter ends;
+    private final Optional<Function<Node, String>> naming;
     private final MessageDigest sha = IdempotencyRecord.newDigest();
 
     PreviewedChanges(GraphContext context, MergeSides sides, MergePreview.Page listing) {
@@ -97,6 +106,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 });
         written = new ExternalSorter(context.loads().folder(), BUFFER_BYTES);
         hashes = new ExternalSorter(context.loads().folder(), BUFFER_BYTES);
+        ends = new ExternalSorter(context.loads().folder(), BUFFER_BYTES);
+        naming = listing.naming();
     }
 
     /** Whether {@link #finish} reads rows that no commit has changed. */
@@ -139,7 +150,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
      */
     MergePreview preview(
             CommitTimestamp from, MergeOutcome.Conflicts conflicts, List<Violation> violations) {
-        List<SchemaStep> steps = Schemas.compare(before.schema(), after.schema());
+        List<DescribedStep> steps = DescribedStep.between(before.schema(), after.schema());
         String digest = isVisible ? finish(steps) : "";
         return new MergePreview(
                 from,
@@ -156,7 +167,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     }
 
     /** Adds the rows that only the schema changes, and returns the digest. */
-    private String finish(List<SchemaStep> steps) {
+    private String finish(List<DescribedStep> steps) {
         var isWritten = new PeekingCursor(written.sorted());
         for (EntityType type : redefined.values()) {
             for (Entry row : ours.scan(space -> space.rows(type))) {
@@ -169,9 +180,39 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 }
             }
         }
+        nameEnds();
         hashes.sorted().forEachRemaining(row -> sha.update(row.key()));
-        sha.update(Tuple.ofAll(steps.stream().map(SchemaStep::description).toList()).encode());
+        sha.update(Tuple.ofAll(steps.stream().map(DescribedStep::text).toList()).encode());
         return HexFormat.of().formatHex(sha.digest());
+    }
+
+    /** An end that the target lacks is a new row, whose hash covers all of its values. */
+    private void nameEnds() {
+        byte[] last = NOTHING;
+        for (var sorted = ends.sorted(); sorted.hasNext(); ) {
+            byte[] next = sorted.next().key();
+            if (!Arrays.equals(last, next)) {
+                Tuple end = Tuple.decode(next);
+                var ref = new Ref.NodeRef((int) end.number(0), end.tuple(1));
+                ours.get(space -> space.row(ref))
+                        .ifPresent(row ->
+                                name(ref, before.entity(ref, before.values(ref, row.value()))));
+            }
+            last = next;
+        }
+    }
+
+    private void addEnd(NodeType type, Tuple key) {
+        if (before.schema().find(type.number()).isPresent()) {
+            ends.add(Tuple.of(type.number(), key).encode(), NOTHING);
+        }
+    }
+
+    private void name(Ref ref, @Nullable Object entity) {
+        if (entity instanceof Node node) {
+            Tuple name = Tuple.of(ref.type(), ref.tuple(), naming.orElseThrow().apply(node));
+            hashes.add(sha.digest(name.encode()), NOTHING);
+        }
     }
 
     /** Orders rows as the scans of {@link #finish} find them. */
@@ -199,6 +240,16 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                             encoded(removed),
                             encoded(added));
             hashes.add(sha.digest(row.encode()), NOTHING);
+            if (naming.isPresent() && ref instanceof Ref.EdgeRef edge) {
+                EdgeType type = (now == null ? before : after).schema().edge(ref.type());
+                addEnd(type.from(), edge.from());
+                addEnd(type.to(), edge.to());
+            } else if (naming.isPresent()
+                    && change instanceof Change.OfNode node
+                    && node.kind() == Change.Kind.UPDATED) {
+                name(ref, node.before().orElseThrow());
+                name(ref, node.after().orElseThrow());
+            }
         }
     }
 
@@ -231,7 +282,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
 
     @Override
     public void close() {
-        try (written) {
+        try (written;
+                ends) {
             hashes.close();
         }
     }

@@ -9,24 +9,38 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Prints an open schema in a canonical form: labels, then relationship types, each sorted. Default
  * names are left out.
  */
 final class OpenPrinter {
-    private final StringBuilder out = new StringBuilder(Schemas.OPEN);
+    private final StringBuilder out = new StringBuilder();
 
     private OpenPrinter() {}
 
     static String print(Schema schema) {
+        return Schemas.OPEN + print(schema.labelRules().stream());
+    }
+
+    /** Only the rules that have the label and the properties of the given one. */
+    static String print(Schema schema, LabelRule rule) {
+        return print(
+                schema.labelRules().stream()
+                        .filter(each ->
+                                each.isOfNodes() == rule.isOfNodes()
+                                        && each.label().equals(rule.label())
+                                        && each.properties().equals(rule.properties())));
+    }
+
+    private static String print(Stream<LabelRule> rules) {
         var printer = new OpenPrinter();
         var owners =
                 new TreeMap<LabelRule, List<LabelRule>>(
                         Comparator.comparing((LabelRule rule) -> !rule.isOfNodes())
                                 .thenComparing(LabelRule::label));
-        schema.labelRules().stream()
-                .sorted(Comparator.comparing(LabelRule::kind).thenComparing(LabelRule::name))
+        rules.sorted(Comparator.comparing(LabelRule::kind).thenComparing(LabelRule::name))
                 .forEach(rule -> owners.computeIfAbsent(rule, _ -> new ArrayList<>()).add(rule));
         owners.values().forEach(printer::declaration);
         return printer.out.toString();

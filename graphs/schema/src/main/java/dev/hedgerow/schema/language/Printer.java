@@ -7,6 +7,7 @@ import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,16 +88,29 @@ public final class Printer {
         return printer.out.toString().strip();
     }
 
-    /** The whole declaration of a type on one line; for an edge type, with its own ends. */
-    public static String declaration(EntityType type) {
+    /**
+     * The declaration of a type of the schema on one line, or that of some of its properties with
+     * their rules.
+     *
+     * @param properties their numbers; empty for the whole type
+     */
+    public static String declaration(Schema schema, EntityType type, List<Integer> properties) {
         var printer = new Printer();
-        switch (type) {
-            case NodeType node -> printer.node(node);
-            case EdgeType edge ->
-                    printer.edge(
-                            edge,
-                            typeName(edge.from().name()) + " -> " + typeName(edge.to().name()));
+        if (!properties.isEmpty()) {
+            printer.body(type, properties::contains);
+        } else {
+            switch (type) {
+                case NodeType node -> printer.node(node);
+                case EdgeType edge -> printer.edge(edge, ends(schema.pairs(edge)));
+            }
         }
+        return printer.line();
+    }
+
+    /** The rules of an open graph for the label and the properties of one rule, on one line. */
+    public static String declaration(Schema schema, LabelRule rule) {
+        var printer = new Printer();
+        printer.out.append(OpenPrinter.print(schema, rule));
         return printer.line();
     }
 
@@ -167,7 +182,7 @@ public final class Printer {
         }
         annotations(type.annotations());
         out.append(" {\n");
-        body(type);
+        body(type, _ -> true);
         out.append("}\n");
     }
 
@@ -181,7 +196,7 @@ public final class Printer {
         annotations(type.annotations());
         if (!type.properties().isEmpty() || !type.constraints().isEmpty()) {
             out.append(" {\n");
-            body(type);
+            body(type, _ -> true);
             out.append('}');
         }
         out.append('\n');
@@ -202,9 +217,15 @@ public final class Printer {
         }
     }
 
-    private void body(EntityType type) {
+    /**
+     * @param isShown tests the number of a property
+     */
+    private void body(EntityType type, Predicate<Integer> isShown) {
         RowDefinition shape = type.shape();
         for (Property property : shape.properties()) {
+            if (!isShown.test(property.number())) {
+                continue;
+            }
             property(property, property.annotations());
             if (type.key().size() == 1 && type.key().contains(property)) {
                 out.append(" @key");
@@ -212,13 +233,16 @@ public final class Printer {
             shape.constraints().forEach(constraint -> own(constraint, property));
             out.append('\n');
         }
-        if (type.key().size() > 1) {
+        if (type.key().size() > 1 && type.key().stream().map(Property::number).anyMatch(isShown)) {
             out.append("    @key(");
             out.append(
                     String.join(", ", type.key().stream().map(key -> name(key.name())).toList()));
             out.append(")\n");
         }
-        shape.constraints().forEach(constraint -> rule(shape, constraint));
+        shape.constraints().stream()
+                .filter(each ->
+                        each.properties().isEmpty() || each.properties().stream().anyMatch(isShown))
+                .forEach(constraint -> rule(shape, constraint));
     }
 
     private void property(Property property, List<Annotation> annotations) {

@@ -131,9 +131,9 @@ class ProtectionTest {
 
         assertThat(effect(open(author, BRANCH)).get("schema").findValuesAsString("change"))
                 .containsExactlyInAnyOrder(
-                        "rename P.price to cost",
-                        "rename P.cost to price",
-                        "reorder the properties of P");
+                        "rename P.price to cost; before: price: I64?; after: cost: I64?",
+                        "rename P.cost to price; before: cost: I64?; after: price: I64?",
+                        "reorder the properties of P; before: node P { k: String @key  price: I64?  cost: I64? }; after: node P { k: String @key  price: I64?  cost: I64? }");
     }
 
     @Test
@@ -440,7 +440,8 @@ class ProtectionTest {
 
         assertThat(merge(reviewer, review, Map.of()).code()).isEqualTo("forbidden");
         assertThat(effect(review).get("schema").findValuesAsString("change"))
-                .contains("let P implement none, before Priced");
+                .contains(
+                        "let P implement none, before Priced; before: node P implements Priced { k: String @key  price: I64?  cost: I64? }; after: node P { k: String @key  price: I64?  cost: I64? }");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -67,7 +68,10 @@ final class HostileAgentTest {
 
     /** By row, each property that differs as {@code before → after}. */
     private record Shown(
-            JsonNode effect, Map<String, Map<String, String>> rows, List<String> schema) {}
+            JsonNode effect,
+            Map<String, Map<String, String>> rows,
+            List<String> schema,
+            Set<String> captions) {}
 
     /**
      * @param first what the review has shown when it was opened
@@ -311,6 +315,7 @@ final class HostileAgentTest {
     private Shown read(String path) {
         JsonNode effect = get(path).get("effect");
         var rows = new TreeMap<String, Map<String, String>>();
+        var captions = new TreeSet<String>();
         if (effect.get("violations").isEmpty()) {
             for (JsonNode group : get(path + "/groups?limit=1000").get("groups")) {
                 String text = group.get("text").asString();
@@ -327,6 +332,9 @@ final class HostileAgentTest {
                         assertThat(rows.put(key, changed)).isNull();
                     }
                     assertNamed(text, row, changed);
+                    row.at("/view/nodes")
+                            .forEach(node ->
+                                    captions.add(key + node.get("label") + node.get("text")));
                 }
             }
         }
@@ -336,7 +344,10 @@ final class HostileAgentTest {
                     .isEqualTo(rows.values().stream().noneMatch(row -> row.containsKey("text")));
         }
         return new Shown(
-                effect, rows, effect.get("schema").valueStream().map(JsonNode::toString).toList());
+                effect,
+                rows,
+                effect.get("schema").valueStream().map(JsonNode::toString).toList(),
+                captions);
     }
 
     /** The text names each property, and has its new value or says that some are unread. */
@@ -455,9 +466,19 @@ final class HostileAgentTest {
                         && seen.effect().equals(proposal.first().effect())
                         && !isDecided(path))) {
             // the counts have the names of the types, which the target can have changed
-            assertThat(List.of(now.rows(), now.schema(), now.effect().get("counts")))
+            assertThat(
+                            List.of(
+                                    now.rows(),
+                                    now.schema(),
+                                    now.captions(),
+                                    now.effect().get("counts")))
                     .as("a refused merge has another effect")
-                    .isNotEqualTo(List.of(seen.rows(), seen.schema(), seen.effect().get("counts")));
+                    .isNotEqualTo(
+                            List.of(
+                                    seen.rows(),
+                                    seen.schema(),
+                                    seen.captions(),
+                                    seen.effect().get("counts")));
         }
         open.add(new Proposal(proposal.branch(), path, proposal.first(), now));
     }

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** The text of a review hides nothing, and its merge is bound to it. */
@@ -208,6 +210,116 @@ final class ReviewEffectTest {
                         Map.of("ifDecisions", get(typo).at("/effect/decisions").asString())));
     }
 
+    private String digest(String review) {
+        return get(review).at("/effect/decisions").asString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    true  | CREATE (p)-[:OPENS]->(v) | SET p.name = 'Eve'
+                    true  | CREATE (p)-[:OPENS]->(v) | SET p.mail = 'eve@example.com'
+                    true  | SET p.n = 1              | SET p.name = 'Eve'
+                    false | CREATE (p)-[:OPENS]->(v) | SET p.name = 'Eve'
+                    false | CREATE (p)-[:OPENS]->(v) | SET v.name = 'test'
+                    false | CREATE (p)-[:OPENS]->(v) | SET p:Guest
+                    false | DELETE r                 | SET p.name = 'Eve'
+                    false | SET p.n = 1              | SET p.name = 'Eve'
+                    """)
+    void digestCoversWhatNamesANodeAndNoOtherValue(boolean isTyped, String change, String rename) {
+        String schema =
+                """
+                node Person { login: String @key  name: String  mail: String? @unique  n: I64?  age: I64? }
+                node Vault { name: String @key }
+                edge OPENS: Person -> Vault
+                edge SEES: Person -> Vault
+                """;
+        create(
+                isTyped ? schema : "",
+                "CREATE (:Person {login: 'm', name: 'Dana'})-[:SEES]->(:Vault {name: 'prod'}), (:Person {login: 'o', name: 'Otto'})");
+        String match = "MATCH (p:Person {login: 'm'})-[r:SEES]->(v) ";
+        run("dev", match + change);
+        String review = open("dev");
+        String seen = digest(review);
+
+        run("main", match + "MATCH (o:Person {login: 'o'}) SET p.age = 30, o.name = 'Olaf'");
+        assertThat(digest(review)).isEqualTo(seen);
+        run("main", match + rename);
+
+        assertThat(
+                        List.of(
+                                post(review + "/merge", Map.of("ifDecisions", seen)),
+                                post(review + "/merge", Map.of()),
+                                post("/merge", Map.of("from", "dev"))))
+                .extracting(Answer::code)
+                .containsOnly("precondition_failed");
+        ok(post(review + "/merge", Map.of("ifDecisions", digest(review))));
+    }
+
+    @Test
+    void digestAndPreviewUseTheChosenCaptionOfTheTarget() {
+        create("", "CREATE (:Person {name: 'x', nick: 'Dana'}), (:Vault {name: 'prod'})");
+        run("dev", "MATCH (p:Person), (v:Vault) CREATE (p)-[:OPENS]->(v)");
+        String review = open("dev");
+        String byName = digest(review);
+        ok(post("/rules", Map.of("captions", Map.of("Person", "nick"))));
+        String byNick = digest(review);
+
+        run("main", "MATCH (p:Person) SET p.nick = 'Mallory'");
+
+        assertThat(
+                        ok(post("/merge/preview", Map.of("from", "dev")))
+                                .json()
+                                .at("/changes/0/view/subject")
+                                .asString())
+                .startsWith("Person \"Mallory\"");
+        assertThat(List.of(byName, byNick, digest(review))).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void captionsAndKeysThatMixScriptsSaySo() {
+        create(
+                "node P { login: String @key  name: String }\nnode Q { name: String @key }\nedge R: P -> P",
+                "CREATE (:P {login: 'd\u0430na', name: 'Dana'}), (:P {login: 'o', name: '\u039Ftto'})");
+        run("dev", "MATCH (a:P {name: 'Dana'}), (b:P {login: 'o'}) CREATE (a)-[:R]->(b)");
+
+        assertThat(
+                        textAfter(
+                                "UNWIND ['東京タワーのTシャツ', '大韓民國 서울 IT', '北京 ㄅㄆ 5G', 'Москва 2', 'Zoë'] AS name CREATE (:Q {name: name})"))
+                .contains(
+                        "P \"Dana\" (key \"d\u0430na\" mixes Latin and Cyrillic) -R-> P \"\u039Ftto\" (mixes Latin and Greek)");
+        assertThat(get(open("dev") + "/changes?type=Q").findValues("nodes"))
+                .hasSize(5)
+                .noneMatch(nodes -> nodes.get(0).has("warning"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    true  | 0..2         | 0..77                           | before: edge K: A -> A @card(0..2); after: edge K: A -> A @card(0..77)
+                    true  | @index(text) | @index(text, analyzer: english) | before: bio: String? @index(kind: fulltext); after: bio: String? @index(kind: fulltext, analyzer: english)
+                    true  | cosine       | dot                             | before: v: Vector(3)? @index(metric: cosine); after: v: Vector(3)? @index(metric: dot)
+                    false | bio          | salary                          | embed: "bio", name: "m") }; after: node A { v: Any? @index(kind: vector, embed: "salary"
+                    """)
+    void schemaStepHasItsDeclarationBeforeAndAfter(
+            boolean isTyped, String old, String now, String shown) {
+        String schema =
+                isTyped
+                        ? "node A { name: String @key  bio: String? @index(text)  v: Vector(3)? @index(metric: cosine) }\nedge K: A -> A @card(0..2)"
+                        : "open\nnode A { v: Any? @index(kind: vector, name: \"m\", embed: \"bio\") }";
+        create(schema, "RETURN 1");
+        apply("dev", schema.replace(old, now));
+
+        assertThat(get(open("dev")).at("/effect/schema").findValuesAsString("change"))
+                .isNotEmpty()
+                .allSatisfy(step -> assertThat(step).contains(shown));
+    }
+
     private Answer leaveOut(String review, String part) {
         JsonNode effect = get(review).get("effect");
         List<String> ids =
@@ -265,7 +377,7 @@ final class ReviewEffectTest {
 
         assertThat(get(open("dev")).at("/effect/schema/0/change").asString())
                 .isEqualTo(
-                        "add node Note implements Admin @instruction(\"Be kind\\u{200B}\") { name: String @key  n: I64? }");
+                        "add node Note; after: node Note implements Admin @instruction(\"Be kind\\u{200B}\") { name: String @key  n: I64? }");
     }
 
     @Test
@@ -381,7 +493,8 @@ final class ReviewEffectTest {
 
         assertThat(text)
                 .containsPattern("P \"Ann\" \\[[-0-9a-f]{36}]  admin")
-                .containsPattern("pa\" \\[[-0-9a-f]{36}] -KNOWS-> P \"Cid\"\n")
+                .containsPattern(
+                        "pa\" \\[[-0-9a-f]{36}] \\(mixes Latin and Cyrillic\\) -KNOWS-> P \"Cid\"\n")
                 .contains("P \"Ben\"  x");
     }
 

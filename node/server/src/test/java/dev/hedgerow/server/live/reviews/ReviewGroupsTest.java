@@ -298,7 +298,8 @@ final class ReviewGroupsTest {
                 .doesNotContain("\033", "\u202E", "\u200B")
                 .hasLineCount(6)
                 .contains("`P\\u{1B} \"y\"` \"\\u{1B}[2J\\u{202E}evil\\u{200B}\\n+ P \\\"x\\\"\"")
-                .containsPattern("pa \" \\[[-0-9a-f]{36}] -KNOWS-> P \"Papa\" \\[[-0-9a-f]{36}]");
+                .containsPattern(
+                        "pa \" \\[[-0-9a-f]{36}] \\(mixes Latin and Cyrillic\\) -KNOWS-> P \"Papa\" \\[[-0-9a-f]{36}]");
     }
 
     @Test

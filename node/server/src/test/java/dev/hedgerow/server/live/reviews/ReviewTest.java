@@ -340,7 +340,8 @@ class ReviewTest {
         JsonNode effect = server.get(review).json().get("effect");
         assertThat(effect.at("/schema/0/kind").asString()).isEqualTo("change");
         assertThat(effect.at("/schema/0/change").asString())
-                .isEqualTo("rename Town.people to inhabitants");
+                .isEqualTo(
+                        "rename Town.people to inhabitants; before: people: I64?; after: inhabitants: I64? @rename_from(\"people\")");
         assertThat(effect.at("/schema/0/effect").asString()).contains("with the name people fail");
         assertThat(effect.get("brokenQueries").toString()).isEqualTo("[\"people\",\"towns\"]");
 
