@@ -6,7 +6,7 @@ import { client } from "./base/data";
 import { comeBack, signInByLink } from "./session";
 import "./styles/all.css";
 
-comeBack();
+await comeBack();
 await signInByLink();
 createRoot(document.getElementById("root")!).render(
     <StrictMode>

@@ -1,14 +1,21 @@
-/** The session of this browser. The page itself keeps neither tokens nor codes. */
-import type { SignIn } from "./base/api";
+/** The session of this browser. The page itself keeps no code, and only half of a token. */
+import type { Session, SignIn } from "./base/api";
 import { setSignedOut } from "./base/connection";
 import { client } from "./base/data";
+import { showGraph } from "./base/live";
 import { request } from "./base/request";
+import { keepSecret, sessionHeader } from "./base/secret";
 
 /** Why the link of `hedgerow up` did not sign in. */
 export let linkFailure: Error | null = null;
 
+function begin(secret: string): void {
+    keepSecret(secret);
+    showGraph();
+}
+
 export async function signIn(secret: SignIn): Promise<void> {
-    await request("POST", "/v1/session", { body: secret });
+    begin((await request<Session>("POST", "/v1/session", { body: secret })).secret!);
     setSignedOut(false);
     await client.resetQueries();
 }
@@ -38,20 +45,23 @@ export function leaveFor(url: string): void {
     }
 }
 
-/** Replaces the start page by the address that this tab has left for the provider. */
-export function comeBack(): void {
-    try {
-        const left = sessionStorage.getItem(LEFT);
-        sessionStorage.removeItem(LEFT);
-        if (left && location.href === `${location.origin}/`) {
-            history.replaceState(null, "", left);
-        }
-    } catch {
-        // a browser without storage stays on the start page
+/** Takes the session from the address, and returns to the page that this tab has left for the provider. */
+export async function comeBack(): Promise<void> {
+    const secret = new URLSearchParams(location.hash.slice(1)).get("session");
+    if (!secret) {
+        return;
+    }
+    history.replaceState(null, "", sessionStorage.getItem(LEFT) ?? "/");
+    sessionStorage.removeItem(LEFT);
+    // any page can link here, and must not replace a session by nonsense
+    const answer = await fetch("/v1/tokens/self", { headers: sessionHeader(secret) }).catch(() => undefined);
+    if (answer?.ok) {
+        begin(secret);
     }
 }
 
 export async function signOut(): Promise<void> {
     await request("DELETE", "/v1/session");
+    begin("");
     location.assign("/");
 }

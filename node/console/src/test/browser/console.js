@@ -1,6 +1,8 @@
 /** Signs in, asks questions and looks around, as people do. */
 import assert from "node:assert/strict";
-import { NODE_LINK, NODE_TOKEN, api, checkView, context, end, link, page, step } from "./browser.js";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { NODE_LINK, NODE_TOKEN, NODE_URL, api, checkView, context, end, link, page, step } from "./browser.js";
 import { dataSteps } from "./data.js";
 
 const SCRIPT_MAX = 300 * 1024;
@@ -47,6 +49,63 @@ await step("the printed link signs in once", async () => {
     );
     assert.ok(!page.url().includes("code"), page.url());
     assert.ok(script > 10_000 && script < SCRIPT_MAX, `the first page loads ${script} bytes of scripts`);
+});
+
+await step("what another port receives is no credential", async () => {
+    const other = createServer((_, response) => response.end()).listen(0, new URL(NODE_URL).hostname);
+    await once(other, "listening");
+    const tab = await context.newPage();
+    const visit = once(other, "request");
+    await tab.goto(`http://${new URL(NODE_URL).hostname}:${other.address().port}/`);
+    const [{ headers }] = await visit;
+    other.close();
+    other.closeAllConnections();
+    assert.equal(await tab.evaluate(() => localStorage.length), 0);
+
+    const [, name, value] = /^hedgerow-(\w+)=(\w+)$/.exec(headers.cookie);
+    const forged = [{}, { "Hedgerow-Session": `${name}.` }, { Authorization: `Bearer ${value}` }];
+    for (const more of forged) {
+        for (const [method, path] of [
+            ["POST", "/v1/tokens"],
+            ["GET", "/v1/graphs"],
+            ["GET", "/v1/events"],
+            ["GET", "/v1/graphs/g/export"],
+        ]) {
+            const { status } = await fetch(link(path), {
+                method,
+                headers: {
+                    Cookie: headers.cookie,
+                    "Sec-Fetch-Site": "same-origin",
+                    "Content-Type": "application/json",
+                    ...more,
+                },
+                body: method === "POST" ? JSON.stringify({ name: "stolen", right: "administer" }) : null,
+            });
+            assert.equal(status, 401, `${method} ${path}`);
+        }
+    }
+
+    // another tab of the console has the session, also by the address that an identity provider returns to
+    await tab.addInitScript(() => {
+        // a page without events polls, so only the worker tells whether its stream was accepted
+        window.SharedWorker = class extends SharedWorker {
+            constructor(...given) {
+                super(...given);
+                this.port.addEventListener("message", ({ data }) => data.live && console.log("live"));
+            }
+        };
+    });
+    const live = tab.waitForEvent("console", (message) => message.text() === "live");
+    await tab.goto(link("/#session=0.forged"));
+    await tab.getByRole("button", { name: "Load the example" }).waitFor();
+    await live;
+    const secret = await tab.evaluate(() => localStorage.getItem("hedgerow:session"));
+    await tab.evaluate(() => localStorage.clear());
+    await tab.goto("about:blank");
+    await tab.goto(link(`/#session=${secret}`));
+    await tab.getByRole("button", { name: "Load the example" }).waitFor();
+    assert.equal(tab.url(), link("/"));
+    await tab.close();
 });
 
 await step("the example is loaded by a click", async () => {

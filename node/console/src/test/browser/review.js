@@ -202,7 +202,7 @@ await step("a merge whose answer is lost is made once, and has exactly the chose
             return route.continue();
         }
         // the node merges, and the browser does not hear of it
-        await route.fetch({ headers: { ...route.request().headers(), "sec-fetch-site": "same-origin" } });
+        await route.fetch();
         return route.abort();
     });
     await mergeButton.click();
@@ -292,7 +292,8 @@ await step("the review of a memory has neither later commits nor later facts", a
 
 await step("a reader sees why there is no merge", async () => {
     const { token } = await api("POST", "/v1/tokens", { name: "reader" });
-    await context.request.post(link("/v1/session"), { data: { token } });
+    const { secret } = await (await context.request.post(link("/v1/session"), { data: { token } })).json();
+    await page.evaluate((half) => localStorage.setItem("hedgerow:session", half), secret);
     await page.reload();
     await page.getByText("You may not merge into main").waitFor();
     assert.ok(await mergeButton.isDisabled());

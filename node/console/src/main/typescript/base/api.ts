@@ -217,6 +217,8 @@ export interface Caption {
     text: string;
     /** Only if another node of the page, or of a review or its target, has a caption that looks the same */
     key?: string;
+    /** Only if the text or a key mixes scripts, such as `mixes Latin and Cyrillic` */
+    warning?: string;
 }
 
 /** One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat. */
@@ -2585,9 +2587,11 @@ export interface Self {
     grants?: Grant[];
 }
 
-/** A session of a browser, whose secret is only in its cookie. */
+/** A session of a browser. */
 export interface Session {
     expiresAt: string;
+    /** The value of the header `Hedgerow-Session`; absent when the session ends */
+    secret?: string;
 }
 
 /** A session, whose secret is sent like an access token. */

@@ -2,14 +2,15 @@
  * A worker that all tabs share. It reads the events of the node, because browsers open only a few connections to one
  * host. After a lost connection it continues where it was.
  */
+import { sessionHeader } from "./secret";
 
 export interface NodeEvent {
     event: string;
     data: { id?: string; graph?: string; branch?: string; review?: string };
 }
 
-/** What a tab tells the worker: the graph that it shows, or null. */
-export type Shown = { graph: string | null } | "closed";
+/** What a tab tells the worker: the graph that it shows, or null, and the secret that a worker cannot read. */
+export type Shown = { graph: string | null; secret: string } | "closed";
 
 /** What the worker tells each tab: an event, or whether it is connected. */
 export type Message = NodeEvent | { live: boolean };
@@ -18,6 +19,7 @@ const GRAPHS_MAX = 20;
 const AGAIN_MS = 1500;
 
 const tabs = new Map<MessagePort, string | null>();
+let secret = "";
 let position = "";
 let live = false;
 let connection = new AbortController();
@@ -58,7 +60,11 @@ function read(block: string): void {
 async function connect(names: string[]): Promise<void> {
     const search = names.length > 0 ? `?graph=${names.map(encodeURIComponent).join(",")}` : "";
     const response = await fetch(`/v1/events${search}`, {
-        headers: { Accept: "text/event-stream", ...(position ? { "Last-Event-ID": position } : {}) },
+        headers: {
+            Accept: "text/event-stream",
+            ...sessionHeader(secret),
+            ...(position ? { "Last-Event-ID": position } : {}),
+        },
         signal: connection.signal,
     });
     if (response.status === 404 && names.length > 0) {
@@ -81,7 +87,10 @@ async function connect(names: string[]): Promise<void> {
 async function follow(): Promise<void> {
     for (;;) {
         const { signal } = connection;
-        await connect(graphs()).catch(() => undefined);
+        // a request without a secret would be refused, and its successor would wait
+        await (secret
+            ? connect(graphs()).catch(() => undefined)
+            : new Promise((resolve) => (signal.onabort = resolve)));
         if (!signal.aborted) {
             setLive(false);
             await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
@@ -91,15 +100,16 @@ async function follow(): Promise<void> {
 }
 
 function show(tab: MessagePort, shown: Shown): void {
-    const before = graphs().join();
+    const before = [secret, ...graphs()].join();
     if (shown === "closed") {
         tabs.delete(tab);
     } else {
         // the last one is the newest
         tabs.delete(tab);
         tabs.set(tab, shown.graph);
+        secret = shown.secret;
     }
-    if (graphs().join() !== before) {
+    if ([secret, ...graphs()].join() !== before) {
         connection.abort();
         connection = new AbortController();
     }

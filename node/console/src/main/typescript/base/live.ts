@@ -1,6 +1,7 @@
 /** Reads again what an event of the node names. Without events, the views ask from time to time. */
 import type { QueryClient } from "@tanstack/react-query";
 import type { Message, NodeEvent, Shown } from "./events";
+import { secret } from "./secret";
 import { workerScript } from "./workers";
 
 const ASK_MS = 4000;
@@ -48,13 +49,13 @@ export function listen(client: QueryClient): void {
     };
     window.addEventListener("pagehide", () => send("closed"));
     // the browser can keep a page that was left, and show it again
-    window.addEventListener("pageshow", () => send({ graph: shownGraph }));
+    window.addEventListener("pageshow", () => showGraph());
 }
 
 const send = (shown: Shown): void => worker?.port.postMessage(shown);
 
-/** Asks for the events of a graph. */
-export function showGraph(graph: string | null): void {
+/** Asks for the events of a graph, with the current session. */
+export function showGraph(graph = shownGraph): void {
     shownGraph = graph;
-    send({ graph });
+    send({ graph, secret: secret() });
 }

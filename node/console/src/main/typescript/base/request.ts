@@ -1,6 +1,7 @@
 /** Requests to the REST API of the node that served the page. */
 import type { Problem as ProblemDocument, Violation } from "./api";
 import { answered, lost, setSignedOut } from "./connection";
+import { sessionHeader } from "./secret";
 
 /** A problem document of the node. Its message is a sentence for people. */
 export class Problem extends Error {
@@ -35,7 +36,7 @@ export interface RequestOptions {
 
 /** Sends a request and returns the response if its status is good. */
 export async function send(method: string, path: string, options: RequestOptions = {}): Promise<Response> {
-    const headers: Record<string, string> = { Accept: options.accept ?? "application/json" };
+    const headers: Record<string, string> = { Accept: options.accept ?? "application/json", ...sessionHeader() };
     if (options.key) {
         headers["Idempotency-Key"] = options.key;
     }

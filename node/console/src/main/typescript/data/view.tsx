@@ -1,5 +1,6 @@
 /** The rows of a type: filtered, sorted and paged by the node, changed in place, and committed together. */
 import { useEffect, useRef, useState } from "react";
+import { useMutation } from "@tanstack/react-query";
 import { ChevronLeft, ChevronRight, GitCommitHorizontal, GitPullRequestArrow, Plus, Table2 } from "lucide-react";
 import type { Branch, Schema } from "../base/api";
 import { client, graphPath, useBranches, useCaller, useGraph, useSchema } from "../base/data";
@@ -7,9 +8,11 @@ import { count, plural } from "../base/format";
 import { Button, Failure, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { type Place, go, rename } from "../base/place";
+import { send } from "../base/request";
 import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
+import { save } from "../query/export";
 import { Timeline } from "../query/timeline";
 import { isReviewed, propose } from "../reviews/propose";
 import { impliedLabels, useLabelSets } from "../views/observed";
@@ -280,12 +283,12 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
     );
 }
 
-/** The browser streams the archive to a file. */
-function download(graph: string, at: string, format: string): void {
-    const link = document.createElement("a");
-    link.href = `${graphPath(graph)}/export?${new URLSearchParams({ at, format })}`;
-    link.download = `${graph.replaceAll("/", "-")}-${format}.zip`;
-    link.click();
+/** A link could not send the session's header. The browser spills a large blob to disk. */
+async function download(graph: string, at: string, format: string): Promise<void> {
+    const response = await send("GET", `${graphPath(graph)}/export?${new URLSearchParams({ at, format })}`, {
+        accept: "*/*",
+    });
+    save(await response.blob(), `${graph.replaceAll("/", "-")}-${format}.zip`);
 }
 
 export default function DataView({ place }: { place: DataPlace }) {
@@ -302,6 +305,7 @@ export default function DataView({ place }: { place: DataPlace }) {
     const types: RowType[] = schema.data ? [...schema.data.nodes, ...schema.data.edges] : [];
     const type = types.find((each) => each.name === place.type) ?? types[0];
     const branch = branches.find((each) => each.name === on);
+    const archive = useMutation({ mutationFn: (format: string) => download(graph, at, format) });
     return (
         <div className="data">
             <Bar>
@@ -338,12 +342,13 @@ export default function DataView({ place }: { place: DataPlace }) {
                         id: format,
                         text: format,
                         hint: "all types, as ZIP",
-                        run: () => download(graph, at, format.toLowerCase()),
+                        run: () => archive.mutate(format.toLowerCase()),
                     }))}
                 >
-                    Export
+                    {archive.isPending ? "Exporting …" : "Export"}
                 </PickerButton>
             </Bar>
+            {archive.error && <Failure error={archive.error} />}
             <h1 className="hidden">
                 Data of {graph}
                 {type && `: ${type.name}`}

@@ -6,6 +6,7 @@ import type { FileChoice, ImportProposal, LoadedImport } from "../base/api";
 import { count } from "../base/format";
 import { answered, lost, setSignedOut } from "../base/connection";
 import { NoAnswer, Problem, newKey, request, send } from "../base/request";
+import { sessionHeader } from "../base/secret";
 
 /** What the user decides instead of the node. */
 export interface Choices {
@@ -50,6 +51,7 @@ function upload(path: string, file: File, onProgress: (bytes: number) => void, s
         call.open("PUT", path);
         call.responseType = "json";
         call.setRequestHeader("Content-Type", "application/octet-stream");
+        Object.entries(sessionHeader()).forEach(([name, value]) => call.setRequestHeader(name, value));
         call.send(file);
     });
 }

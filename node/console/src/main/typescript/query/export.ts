@@ -49,9 +49,14 @@ export async function download(graph: string, query: QueryText, format: Format):
     };
     await run(graph, query, null, listener, new AbortController().signal);
     store();
+    const file = new Blob(parts, { type: format === "csv" ? "text/csv" : "application/x-ndjson" });
+    save(file, `${graph.replaceAll("/", "-")}.${format === "csv" ? "csv" : "jsonl"}`);
+}
+
+export function save(file: Blob, name: string): void {
     const link = document.createElement("a");
-    link.href = URL.createObjectURL(new Blob(parts, { type: format === "csv" ? "text/csv" : "application/x-ndjson" }));
-    link.download = `${graph.replaceAll("/", "-")}.${format === "csv" ? "csv" : "jsonl"}`;
+    link.href = URL.createObjectURL(file);
+    link.download = name;
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

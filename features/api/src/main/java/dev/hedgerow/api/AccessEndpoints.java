@@ -54,9 +54,9 @@ public interface AccessEndpoints {
 
     /**
      * Signs a browser in with a password, an access token, or the one-time code of the link that
-     * {@code hedgerow up} prints. The response sets a cookie that stands for the token, for at most
-     * a week. It ends when the token is revoked. A write with the cookie needs {@code
-     * Sec-Fetch-Site: same-origin}.
+     * {@code hedgerow up} prints. The response has a secret and sets a cookie. Together they stand
+     * for the token, for at most a week, and end when it is revoked. Every request needs both, the
+     * secret in the header {@code Hedgerow-Session}.
      */
     Endpoint<Token.SignIn, Token.Session> BEGIN_SESSION =
             Endpoint.post("/v1/session", Token.SignIn.class, Token.Session.class)
@@ -64,7 +64,7 @@ public interface AccessEndpoints {
                     .withoutKey()
                     .withoutToken();
 
-    /** Ends the session of the cookie, or of the bearer token. */
+    /** Ends the session of the browser, or of the bearer token. */
     Endpoint<NoParameters, Token.Session> END_SESSION =
             Endpoint.delete("/v1/session", NoParameters.class, Token.Session.class)
                     .withoutKey()

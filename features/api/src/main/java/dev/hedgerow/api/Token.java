@@ -87,8 +87,12 @@ public record Token(
             List<String> branches,
             List<String> queries) {}
 
-    /** A session of a browser, whose secret is only in its cookie. */
-    public record Session(Instant expiresAt) {}
+    /**
+     * A session of a browser.
+     *
+     * @param secret the value of the header {@code Hedgerow-Session}; absent when the session ends
+     */
+    public record Session(Instant expiresAt, Optional<String> secret) {}
 
     /**
      * A request to create a token.

@@ -197,7 +197,7 @@ public final class Server implements AutoCloseable {
     /** Admits requests to the started node, and registers its metrics. */
     public void serve() {
         gateway.open(node().core().locator(), node().cellClient(), meters);
-        restContext.open(node().core(), node().routes(), node().id());
+        restContext.open(node().core(), node().routes());
         node().measure(meters, configuration.data(), world);
         tracer.ifPresent(traces -> traces.measure(meters));
     }

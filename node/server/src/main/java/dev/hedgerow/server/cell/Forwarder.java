@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Span;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.session.BrowserSessions;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -63,6 +64,7 @@ final class Forwarder {
                     "content-length",
                     "date",
                     "cookie",
+                    BrowserSessions.HEADER,
                     "authorization",
                     HOPS,
                     GRAPH,

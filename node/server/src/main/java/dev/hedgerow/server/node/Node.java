@@ -68,7 +68,6 @@ public final class Node implements AutoCloseable {
     private final CellClient cellClient;
     private final Cells cells;
     private final CellHeartbeat cellHeartbeat;
-    private final String id;
     private volatile boolean hasStarted;
 
     private Node(
@@ -89,7 +88,7 @@ public final class Node implements AutoCloseable {
                 new CellStart(configuration, store, cellClient, environment)
                         .open(identity, restoredDataFolder.isDue());
         Instance joined = join(identity, configuration, address);
-        id = cluster.map(Cluster::id).orElse(identity.instance().value());
+        String id = cluster.map(Cluster::id).orElse(identity.instance().value());
         models = models(configuration, environment);
         database =
                 Database.on(
@@ -254,11 +253,6 @@ public final class Node implements AutoCloseable {
                         configuration.data().toFile().getUsableSpace(),
                         runtime.maxMemory()),
                 Map.of());
-    }
-
-    /** Returns the id of the node's cluster, or that of the instance if the node runs alone. */
-    public String id() {
-        return id;
     }
 
     /** Returns the id of the node's cluster, which is empty if the node runs alone. */

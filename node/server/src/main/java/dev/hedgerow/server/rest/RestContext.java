@@ -78,12 +78,8 @@ public final class RestContext {
                 .toList();
     }
 
-    /**
-     * Accepts calls from now on.
-     *
-     * @param id of the cluster, or of a node that runs alone
-     */
-    public void open(Core core, List<Route> all, String id) {
+    /** Accepts calls from now on. */
+    public void open(Core core, List<Route> all) {
         var undeclared = new ArrayList<Endpoint<?, ?>>();
         var routes = new HashMap<Endpoint<?, ?>, BoundRoute>();
         for (Route route : all) {
@@ -100,7 +96,6 @@ public final class RestContext {
                             + undeclared);
         }
         assert routes.keySet().equals(Set.copyOf(endpoints())) : "an endpoint has no route";
-        sessions.open(id);
         started.set(Optional.of(new Started(core, routes)));
     }
 

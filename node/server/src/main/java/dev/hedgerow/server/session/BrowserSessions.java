@@ -8,6 +8,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.ResponseFormats;
@@ -20,26 +21,34 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * The cookies of signed-in browsers, and the route that issues them, {@code /v1/session}.
  *
- * <p>A cookie has a separate access token, which the store knows. So every node of a cluster
+ * <p>A session is a separate access token, which the store knows. So every node of a cluster
  * accepts it. It ends when the user signs out, or when the token of the sign-in is revoked.
  *
- * <p>The name of the cookie has the id of the cluster or node, because browsers send a cookie to
- * all ports of a host.
+ * <p>Browsers send a cookie to all ports of a host (RFC 6265, section 8.5). So the cookie has only
+ * the first half of the token, which it hides from scripts. The console keeps the second half in
+ * the storage of its origin, and sends it as {@link #HEADER}, which no other page can forge either.
+ * That value also names the cookie. Each origin has its own, so that two nodes on one host do not
+ * end each other's sessions.
  */
 public final class BrowserSessions {
+    /** A hash of the origin, a dot, and the second half of the token. */
+    public static final String HEADER = "hedgerow-session";
+
+    private static final String COOKIE = "hedgerow-";
+    private static final String FLOW = COOKIE + "flow";
+    private static final int NAME_BYTES = 6;
     private static final String ORIGIN = "sec-fetch-site";
     private static final String SAME = "same-origin";
-    private static final Set<String> READS = Set.of("GET", "HEAD");
     private static final int CALLS_MAX = 16;
     private static final long BYTES_MAX = 1 << 20;
 
@@ -51,8 +60,6 @@ public final class BrowserSessions {
     /** These wait for hashing or a provider, and must not hold up the others. */
     private final Quota slowCalls = new Quota("the address", 2 * CALLS_MAX, BYTES_MAX);
 
-    private volatile String cookie = "";
-
     /**
      * @param core fails while the node starts
      */
@@ -60,15 +67,6 @@ public final class BrowserSessions {
         this.environment = environment;
         this.core = core;
         this.codes = new OneTimeCodes(environment);
-    }
-
-    /**
-     * Accepts cookies from now on.
-     *
-     * @param id of the cluster, or of a node that runs alone
-     */
-    public void open(String id) {
-        cookie = "hedgerow-" + id;
     }
 
     public List<HttpRoute> routes() {
@@ -107,17 +105,17 @@ public final class BrowserSessions {
         SignIns.Flow flow = ask(call.allowQueryParameters("tenant"), SignIns.BEGIN, tenant(call));
         return redirect(
                 flow.url(),
-                "%s-flow=%s; Path=%s; Max-Age=600; HttpOnly; SameSite=Lax%s"
-                        .formatted(cookie, flow.secrets(), SignIns.CALLBACK, secure(call)));
+                "%s=%s; Path=%s; Max-Age=600; HttpOnly; SameSite=Lax%s"
+                        .formatted(FLOW, flow.secrets(), SignIns.CALLBACK, secure(call)));
     }
 
     private Reply comeBack(HttpCall call) {
         var callback =
                 new SignIns.Callback(
-                        cookie(call, cookie + "-flow").orElse(""),
-                        call.target(),
-                        call.peer().orElse(""));
-        return redirect("/", cookie(call, ask(call, SignIns.END, callback)));
+                        cookie(call, FLOW).orElse(""), call.target(), call.peer().orElse(""));
+        AccessTokens.Session session = ask(call, SignIns.END, callback);
+        // A browser sends no fragment to a server.
+        return redirect("/#session=" + header(call, session), cookie(call, session));
     }
 
     private static Reply redirect(String url, String cookie) {
@@ -179,21 +177,12 @@ public final class BrowserSessions {
         return OneTimeCodes.VALID;
     }
 
-    /**
-     * The token in the cookie of a call.
-     *
-     * @throws HedgerowException FORBIDDEN for a write that another page has caused
-     */
+    /** The token of a call that has both of its halves. */
     public Optional<String> secret(HttpCall call) {
-        Optional<String> secret = cookie(call, cookie);
-        if (secret.isPresent()
-                && !READS.contains(call.method())
-                && call.header(ORIGIN).filter(SAME::equals).isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "A session only allows writes of the console itself; send an access token");
-        }
-        return secret;
+        return call.header(HEADER)
+                .map(text -> text.split("\\.", 2))
+                .filter(parts -> parts.length == 2)
+                .flatMap(parts -> cookie(call, COOKIE + parts[0]).map(half -> half + parts[1]));
     }
 
     private static Optional<String> cookie(HttpCall call, String name) {
@@ -219,7 +208,11 @@ public final class BrowserSessions {
                 body.user().isPresent()
                         ? withPassword(call, body.user().get(), body.password().orElseThrow())
                         : core.get().accessTokens().sessions().begin(holder(call, body));
-        return Reply.json(201, new Token.Session(ResponseFormats.time(session.expires())))
+        return Reply.json(
+                        201,
+                        new Token.Session(
+                                ResponseFormats.time(session.expires()),
+                                Optional.of(header(call, session))))
                 .with("Set-Cookie", cookie(call, session));
     }
 
@@ -239,24 +232,40 @@ public final class BrowserSessions {
                 .token()
                 .or(() -> secret(call))
                 .ifPresent(core.get().accessTokens().sessions()::end);
-        return Reply.ok(new Token.Session(ResponseFormats.time(environment.clock().instant())))
+        return Reply.ok(
+                        new Token.Session(
+                                ResponseFormats.time(environment.clock().instant()),
+                                Optional.empty()))
                 .with("Set-Cookie", cookie(call, "", Duration.ZERO));
+    }
+
+    private static String header(HttpCall call, AccessTokens.Session session) {
+        return name(call) + "." + session.secret().substring(session.secret().length() / 2);
     }
 
     private String cookie(HttpCall call, AccessTokens.Session session) {
         return cookie(
                 call,
-                session.secret(),
+                session.secret().substring(0, session.secret().length() / 2),
                 Duration.between(environment.clock().instant(), session.expires()));
     }
 
-    private String cookie(HttpCall call, String secret, Duration valid) {
+    private static String cookie(HttpCall call, String secret, Duration valid) {
         return "%s=%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Strict%s"
-                .formatted(cookie, secret, Math.max(0, valid.toSeconds()), secure(call));
+                .formatted(
+                        COOKIE + name(call), secret, Math.max(0, valid.toSeconds()), secure(call));
     }
 
-    /** The page that signs in names its scheme, also behind a proxy with TLS. */
+    private static String name(HttpCall call) {
+        return HexFormat.of().formatHex(Digests.sha256(host(origin(call))), 0, NAME_BYTES);
+    }
+
+    /** The page that signs in names its scheme and host, also behind a proxy. */
+    private static String origin(HttpCall call) {
+        return call.header("origin").orElse(call.origin());
+    }
+
     private static String secure(HttpCall call) {
-        return call.header("origin").orElse(call.origin()).startsWith("https:") ? "; Secure" : "";
+        return origin(call).startsWith("https:") ? "; Secure" : "";
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Browser sessions. The console exchanges an access token or a one-time code for an HttpOnly cookie
- * (RFC 6265), so that the token is in no script and no browser storage.
+ * Browser sessions. The console exchanges a credential for a separate token, half of which is an
+ * HttpOnly cookie (RFC 6265). So neither a script nor another port of the host has a whole token.
  */
 @NullMarked
 package dev.hedgerow.server.session;

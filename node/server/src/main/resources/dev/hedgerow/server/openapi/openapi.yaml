@@ -1910,7 +1910,7 @@ paths:
     post:
       tags: [Access]
       operationId: beginSession
-      description: "Signs a browser in with a password, an access token, or the one-time code of the link that `hedgerow up` prints. The response sets a cookie that stands for the token, for at most a week. It ends when the token is revoked. A write with the cookie needs `Sec-Fetch-Site: same-origin`."
+      description: "Signs a browser in with a password, an access token, or the one-time code of the link that `hedgerow up` prints. The response has a secret and sets a cookie. Together they stand for the token, for at most a week, and end when it is revoked. Every request needs both, the secret in the header `Hedgerow-Session`."
       security: []
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SignIn"}}}}
       responses:
@@ -1919,7 +1919,7 @@ paths:
     delete:
       tags: [Access]
       operationId: endSession
-      description: "Ends the session of the cookie, or of the bearer token."
+      description: "Ends the session of the browser, or of the bearer token."
       security: []
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Session"}}}}
@@ -2492,6 +2492,7 @@ components:
         label: {type: string, description: "As that of a row"}
         text: {type: string}
         key: {type: string, description: "Only if another node of the page, or of a review or its target, has a caption that looks the same"}
+        warning: {type: string, description: "Only if the text or a key mixes scripts, such as `mixes Latin and Cyrillic`"}
     Cell:
       description: "One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat."
       type: object
@@ -4576,11 +4577,12 @@ components:
         user: {type: string, description: "Who has signed in, or owns the token"}
         grants: {type: array, items: {$ref: "#/components/schemas/Grant"}, description: "Of that user"}
     Session:
-      description: "A session of a browser, whose secret is only in its cookie."
+      description: "A session of a browser."
       type: object
       required: [expiresAt]
       properties:
         expiresAt: {type: string, format: date-time}
+        secret: {type: string, description: "The value of the header `Hedgerow-Session`; absent when the session ends"}
     SessionToken:
       description: "A session, whose secret is sent like an access token."
       type: object

@@ -60,8 +60,18 @@ public final class BrowserRequests {
         return cookie(signedIn).split(";", -1)[0];
     }
 
+    /** The headers of a request of the console, as names and values by turns. */
+    public static String[] session(HttpResponse<String> signedIn) {
+        return new String[] {
+            "Cookie",
+            "a=b; " + pair(signedIn),
+            "Hedgerow-Session",
+            LiveServer.JSON.readTree(signedIn.body()).get("secret").asString()
+        };
+    }
+
     /** The status of a request that reads. */
-    public static int read(LiveServer from, String cookie) {
-        return send(from, "GET", "/v1/graphs", "", "Cookie", "a=b; " + cookie).statusCode();
+    public static int read(LiveServer from, String... headers) {
+        return send(from, "GET", "/v1/graphs", "", headers).statusCode();
     }
 }

@@ -318,7 +318,7 @@ final class AuditTest {
                                 })
                         .needs(Privilege.WRITE, "tag");
         var rest = new RestContext(server.environment(), Quotas.DEFAULT, 1 << 20);
-        assertThatThrownBy(() -> rest.open(server.node().core(), List.of(silent), "id"))
+        assertThatThrownBy(() -> rest.open(server.node().core(), List.of(silent)))
                 .hasMessageContaining("audit log")
                 .hasMessageContaining("/tags");
     }

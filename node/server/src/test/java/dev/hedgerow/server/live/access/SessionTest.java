@@ -2,9 +2,9 @@ package dev.hedgerow.server.live.access;
 
 import static dev.hedgerow.server.live.BrowserRequests.SAME_ORIGIN;
 import static dev.hedgerow.server.live.BrowserRequests.cookie;
-import static dev.hedgerow.server.live.BrowserRequests.pair;
 import static dev.hedgerow.server.live.BrowserRequests.read;
 import static dev.hedgerow.server.live.BrowserRequests.send;
+import static dev.hedgerow.server.live.BrowserRequests.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.server.live.BrowserRequests;
@@ -56,28 +56,31 @@ class SessionTest {
                                 "same-origin"));
 
         assertThat(plain)
-                .startsWith("hedgerow-" + server.node().id() + "=hg_")
+                .matches("hedgerow-[0-9a-f]{12}=hg_[0-9a-f]{30};.*")
                 .contains("; HttpOnly", "; SameSite=Strict", "; Max-Age=6047")
                 .doesNotContain("Secure", server.token());
-        assertThat(secure).endsWith("; Secure");
+        assertThat(secure).endsWith("; Secure").doesNotStartWith(plain.split("=", -1)[0]);
         assertThat(server.get("/v1/tokens").json().get("tokens").size()).isEqualTo(1);
     }
 
     @Test
-    void writeNeedsARequestOfTheSameOrigin() {
-        String cookie = pair(signIn("token", server.token()));
+    void requestNeedsBothHalvesOfOneSession() {
+        String[] own = session(signIn("token", server.token()));
+        String[] other = session(signIn("token", server.token()));
         String query = "{\"cypher\": \"RETURN 1\"}";
         String path = "/v1/graphs/towns/query";
 
-        assertThat(read(server, cookie)).isEqualTo(200);
-        for (String origin : List.of("same-site", "cross-site", "none")) {
-            var refused =
-                    send(server, "POST", path, query, "Cookie", cookie, "Sec-Fetch-Site", origin);
-            assertThat(refused.statusCode()).as(origin).isEqualTo(403);
+        for (String[] half :
+                List.of(
+                        new String[] {own[0], own[1], "Sec-Fetch-Site", SAME_ORIGIN},
+                        new String[] {own[2], own[3], "Sec-Fetch-Site", SAME_ORIGIN},
+                        new String[] {own[0], own[1], other[2], other[3]})) {
+            assertThat(read(server, half)).isEqualTo(401);
+            assertThat(send(server, "POST", path, query, half).statusCode()).isEqualTo(401);
+            var _ = send(server, "DELETE", "/v1/session", "", half);
         }
-        assertThat(send(server, "POST", path, query, "Cookie", cookie).statusCode()).isEqualTo(403);
-        var allowed =
-                send(server, "POST", path, query, "Cookie", cookie, "Sec-Fetch-Site", SAME_ORIGIN);
+        assertThat(read(server, own)).isEqualTo(200);
+        var allowed = send(server, "POST", path, query, own);
         assertThat(allowed.statusCode()).as(allowed.body()).isEqualTo(200);
         assertThat(signIn("token", server.token(), "Sec-Fetch-Site", "cross-site").statusCode())
                 .isEqualTo(403);
@@ -85,19 +88,10 @@ class SessionTest {
 
     @Test
     void sessionEndsWithSignOutAndOnlyThatOne() {
-        String first = pair(signIn("token", server.token()));
-        String second = pair(signIn("token", server.token()));
+        String[] first = session(signIn("token", server.token()));
+        String[] second = session(signIn("token", server.token()));
 
-        var ended =
-                send(
-                        server,
-                        "DELETE",
-                        "/v1/session",
-                        "",
-                        "Cookie",
-                        first,
-                        "Sec-Fetch-Site",
-                        SAME_ORIGIN);
+        var ended = send(server, "DELETE", "/v1/session", "", first);
 
         assertThat(ended.headers().firstValue("Set-Cookie").orElse("")).contains("Max-Age=0");
         assertThat(read(server, first)).isEqualTo(401);
@@ -107,18 +101,10 @@ class SessionTest {
 
     @Test
     void signOutWithATokenInTheCookieKeepsTheToken() {
-        String name = pair(signIn("token", server.token())).split("=", -1)[0];
+        String[] token = {"Cookie", "hedgerow-a=" + server.token(), "Hedgerow-Session", "a."};
+        assertThat(read(server, token)).isEqualTo(200);
 
-        var _ =
-                send(
-                        server,
-                        "DELETE",
-                        "/v1/session",
-                        "",
-                        "Cookie",
-                        name + "=" + server.token(),
-                        "Sec-Fetch-Site",
-                        SAME_ORIGIN);
+        var _ = send(server, "DELETE", "/v1/session", "", token);
 
         assertThat(server.get("/v1/graphs").status()).isEqualTo(200);
     }
@@ -126,8 +112,8 @@ class SessionTest {
     @Test
     void revocationOfATokenEndsItsSessions() {
         var made = server.post("/v1/tokens", Map.of("name", "visitor"));
-        String visitor = pair(signIn("token", made.text("token")));
-        String administrator = pair(signIn("token", server.token()));
+        String[] visitor = session(signIn("token", made.text("token")));
+        String[] administrator = session(signIn("token", server.token()));
         assertThat(read(server, visitor)).isEqualTo(200);
 
         server.delete("/v1/tokens/" + made.text("id"));
@@ -139,7 +125,9 @@ class SessionTest {
 
     @Test
     void sessionCannotBeginAnotherOne() {
-        String secret = pair(signIn("token", server.token())).split("=", -1)[1];
+        String[] session = session(signIn("token", server.token()));
+        String secret = session[1].replaceFirst(".*=", "") + session[3].replaceFirst(".*\\.", "");
+        assertThat(read(server, "Authorization", "Bearer " + secret)).isEqualTo(200);
 
         assertThat(signIn("token", secret).statusCode()).isEqualTo(401);
     }
@@ -149,7 +137,7 @@ class SessionTest {
         var administrator = server.node().core().accessTokens().caller(server.token(), "");
         String code = server.sessions().code(administrator);
 
-        assertThat(read(server, pair(signIn("code", code)))).isEqualTo(200);
+        assertThat(read(server, session(signIn("code", code)))).isEqualTo(200);
         assertThat(signIn("code", code).body()).contains("The link was used already");
         assertThat(signIn("code", "").statusCode()).isEqualTo(401);
         assertThat(send(server, "POST", "/v1/session", "{}").statusCode()).isEqualTo(400);
@@ -158,8 +146,8 @@ class SessionTest {
     @Test
     void oldestSessionOfATokenEndsWhenThereAreTooMany() {
         String token = server.post("/v1/tokens", Map.of("name", "many")).text("token");
-        String first = pair(signIn("token", token));
-        String second = pair(signIn("token", token));
+        String[] first = session(signIn("token", token));
+        String[] second = session(signIn("token", token));
         for (int i = 0; i < 99; i++) {
             var _ = signIn("token", token);
         }
@@ -170,21 +158,14 @@ class SessionTest {
 
     @Test
     void sessionsCountAgainstTheQuotasOfTheirToken() {
-        List<String> sessions =
-                IntStream.range(0, 5).mapToObj(_ -> pair(signIn("token", server.token()))).toList();
+        List<String[]> sessions =
+                IntStream.range(0, 5)
+                        .mapToObj(_ -> session(signIn("token", server.token())))
+                        .toList();
         // a token has 16 imports in use, whichever of its sessions began them
         for (int i = 0; i <= 16; i++) {
             String file = "/v1/imports/i%d/files/a.csv".formatted(i);
-            var sent =
-                    send(
-                            server,
-                            "PUT",
-                            file,
-                            "id\n1\n",
-                            "Cookie",
-                            sessions.get(i % sessions.size()),
-                            "Sec-Fetch-Site",
-                            SAME_ORIGIN);
+            var sent = send(server, "PUT", file, "id\n1\n", sessions.get(i % sessions.size()));
             assertThat(sent.body()).contains(i < 16 ? "a.csv" : "overloaded");
         }
     }

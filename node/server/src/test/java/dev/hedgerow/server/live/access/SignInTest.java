@@ -19,6 +19,7 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.BoltDrivers;
+import dev.hedgerow.server.live.BrowserRequests;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
@@ -396,7 +397,7 @@ final class SignInTest {
             assertThat(page).contains("code_challenge_method=S256");
             String state = page.replaceFirst(".*\\bstate=([^&]*).*", "$1");
             String nonce = page.replaceFirst(".*\\bnonce=([^&]*).*", "$1");
-            var statuses = new ArrayList<Integer>();
+            var answers = new ArrayList<HttpResponse<Void>>();
             for (List<String> each :
                     List.of(
                             List.of("a=b", state, nonce),
@@ -409,18 +410,35 @@ final class SignInTest {
                                         .audience("console")
                                         .claim("azp", "console")
                                         .claim("nonce", each.get(2)));
-                statuses.add(
+                answers.add(
                         http.send(
-                                        HttpRequest.newBuilder(
-                                                        server.url(
-                                                                "/sign-in/callback?code=c&state="
-                                                                        + each.get(1)))
-                                                .header("Cookie", each.getFirst())
-                                                .build(),
-                                        HttpResponse.BodyHandlers.discarding())
-                                .statusCode());
+                                HttpRequest.newBuilder(
+                                                server.url(
+                                                        "/sign-in/callback?code=c&state="
+                                                                + each.get(1)))
+                                        .header("Cookie", each.getFirst())
+                                        .build(),
+                                HttpResponse.BodyHandlers.discarding()));
             }
-            assertThat(statuses).containsExactly(401, 401, 401, 303);
+            assertThat(answers)
+                    .extracting(HttpResponse::statusCode)
+                    .containsExactly(401, 401, 401, 303);
+            var back = answers.getLast().headers();
+            String half = back.firstValue("Set-Cookie").orElseThrow().split(";", -1)[0];
+            String secret = back.firstValue("Location").orElseThrow().replace("/#session=", "");
+            assertThat(BrowserRequests.read(server, "Cookie", half)).isEqualTo(401);
+            assertThat(
+                            BrowserRequests.send(
+                                            server,
+                                            "GET",
+                                            "/v1/tokens/self",
+                                            "",
+                                            "Cookie",
+                                            half,
+                                            "Hedgerow-Session",
+                                            secret)
+                                    .body())
+                    .contains("\"mia\"");
             assertThat(provider.lastForm).contains("code_verifier=");
         }
     }

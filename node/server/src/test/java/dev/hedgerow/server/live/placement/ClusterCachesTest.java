@@ -111,15 +111,15 @@ final class ClusterCachesTest {
     void sessionIsValidOnEveryNodeUntilItsTokenIsRevoked() {
         for (int i = 0; i < ROUNDS; i++) {
             LiveServer.Answer made = server(i).post("/v1/tokens", Map.of("name", "ada"));
-            String cookie =
-                    BrowserRequests.pair(
+            String[] session =
+                    BrowserRequests.session(
                             BrowserRequests.signIn(server(i), "token", made.text("token")));
             for (LiveServer each : SERVERS) {
-                assertThat(BrowserRequests.read(each, cookie)).isEqualTo(200);
+                assertThat(BrowserRequests.read(each, session)).isEqualTo(200);
             }
             server(i + 1).delete("/v1/tokens/" + made.text("id"));
             for (LiveServer each : SERVERS.reversed()) {
-                assertThat(BrowserRequests.read(each, cookie)).isEqualTo(401);
+                assertThat(BrowserRequests.read(each, session)).isEqualTo(401);
             }
         }
     }
