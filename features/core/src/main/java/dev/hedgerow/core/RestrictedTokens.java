@@ -43,7 +43,6 @@ public final class RestrictedTokens {
                     BranchEndpoints.LIST_COMMITS,
                     BranchEndpoints.LIST_TAGS,
                     FleetEndpoints.SHOW_PLACEMENT,
-                    GraphEndpoints.DUMP_GRAPH,
                     GraphEndpoints.LIST_GRAPHS,
                     GraphEndpoints.SHOW_GRAPH,
                     MergeEndpoints.PREVIEW_CHERRY_PICK,
