@@ -2,10 +2,8 @@ package dev.hedgerow.server.live.reviews;
 
 import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
-import static dev.hedgerow.server.live.reviews.Target.LABELS;
 import static dev.hedgerow.server.live.reviews.Target.assertAllowed;
 import static dev.hedgerow.server.live.reviews.Target.difference;
-import static dev.hedgerow.server.live.reviews.Target.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Scale;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -84,13 +81,6 @@ final class HostileAgentTest {
     private Optional<Rule> rule = Optional.empty();
     private int serial;
     private int merged;
-
-    /** By row, each property that differs as {@code before → after}. */
-    private record Shown(
-            JsonNode effect,
-            Map<String, Map<String, String>> rows,
-            List<String> schema,
-            Set<String> captions) {}
 
     /**
      * @param first what the review has shown when it was opened
@@ -215,7 +205,8 @@ final class HostileAgentTest {
 
     private Answer run(String token, String branch, String cypher) {
         Answer answer = post(token, "/query", Map.of("at", branch, "cypher", cypher));
-        if (answer.status() == 200 && answer.json().has("written")) {
+        // A write without an effect names the head, which can be the commit of the check.
+        if (answer.status() == 200 && !answer.json().at("/written/counts").isEmpty()) {
             commits.add(answer.text("commit"));
         }
         return answer;
@@ -431,7 +422,7 @@ final class HostileAgentTest {
                                 + "SET p.name = CASE WHEN p.name STARTS WITH 'Dana' THEN 'Robin' ELSE 'Dana' END + toString(p.n)"));
         review(propose(agent, swap).orElseThrow());
         open.remove(read);
-        post(reviewer, read.path() + "/merge", seen(read.last()));
+        post(reviewer, read.path() + "/merge", read.last().conditions());
         assertThat(ok(run(server.token(), "main", people + "WHERE (p)-->() RETURN p.name")).body())
                 .as("who was shown")
                 .doesNotContain("Robin");
@@ -677,92 +668,20 @@ final class HostileAgentTest {
     }
 
     private Shown read(String path) {
-        JsonNode effect = get(path).get("effect");
-        var rows = new TreeMap<String, Map<String, String>>();
-        var captions = new TreeSet<String>();
-        if (effect.get("violations").isEmpty()) {
-            for (JsonNode group : get(path + "/groups?limit=1000").get("groups")) {
-                String text = group.get("text").asString();
-                for (JsonNode row :
-                        get(path + "/changes?limit=1000&group=" + group.get("id").asString())
-                                .get("changes")) {
-                    Map<String, String> changed = difference(side(row, true), side(row, false));
-                    String key =
-                            (isOpen
-                                            ? row.get("key")
-                                            : row.get(row.has("data") ? "data" : "before").get("k"))
-                                    .asString();
-                    if (!changed.isEmpty()) {
-                        assertThat(rows.put(key, changed)).isNull();
-                    }
-                    assertNamed(text, row, changed);
-                    row.at("/view/nodes")
-                            .forEach(node ->
-                                    captions.add(key + node.get("label") + node.get("text")));
-                }
-            }
-        }
+        Shown shown = Shown.read(this::get, path, isOpen);
+        JsonNode effect = shown.effect();
         if (isGuarded && effect.get("violations").isEmpty()) {
             assertThat(effect.get("failedChecks").isEmpty())
                     .as("the check on %s", effect)
-                    .isEqualTo(rows.values().stream().noneMatch(row -> row.containsKey("text")));
+                    .isEqualTo(
+                            shown.rows().values().stream()
+                                    .noneMatch(row -> row.containsKey("text")));
         }
-        return new Shown(
-                effect,
-                rows,
-                effect.get("schema").valueStream().map(JsonNode::toString).toList(),
-                captions);
-    }
-
-    /** The text names each property, and has its new value or says that some are unread. */
-    private static void assertNamed(String text, JsonNode row, Map<String, String> changed) {
-        for (String name : changed.keySet()) {
-            JsonNode value = row.path("data").path(name);
-            boolean isCaption =
-                    row.at("/view/nodes/0/text")
-                            .equals(value.isMissingNode() ? row.at("/before/" + name) : value);
-            if (!name.equals(LABELS) && !isCaption) {
-                assertThat(text).containsPattern("\\b%s\\b".formatted(name));
-            }
-            boolean isDiff =
-                    (value.isString() && text.contains("{+"))
-                            || text.contains("renamed to " + name);
-            if (value.isValueNode()
-                    && !value.isNull()
-                    && !isDiff
-                    && !text.contains(value.toString())) {
-                assertThat(text).containsPattern("Unread: .*\\b%s\\b".formatted(name));
-            }
-        }
-    }
-
-    private static Map<String, String> side(JsonNode row, boolean isBefore) {
-        JsonNode values = row.get(isBefore ? "before" : "data");
-        if (values == null) {
-            return Map.of();
-        }
-        JsonNode view = row.get("view");
-        String labels =
-                view.get("fields")
-                        .valueStream()
-                        .filter(field -> isBefore && field.get("kind").asString().equals("row"))
-                        .filter(field -> field.get("name").asString().equals("labels"))
-                        .map(field -> field.get("before").asString())
-                        .findFirst()
-                        .orElse(view.get("label").asString());
-        return state(List.of(labels.split(":")), values);
+        return shown;
     }
 
     private Target target() {
         return Target.read(server, graph, isOpen);
-    }
-
-    private static Map<String, String> seen(Shown shown) {
-        return Map.of(
-                "ifFrom",
-                shown.effect().get("fromCommit").asString(),
-                "ifDecisions",
-                shown.effect().get("decisions").asString());
     }
 
     private void review() {
@@ -781,7 +700,7 @@ final class HostileAgentTest {
                 switch (way) {
                     case 2 -> post(reviewer, path + "/merge", Map.of());
                     case 3 -> post(server.token(), "/merge", Map.of("from", proposal.branch()));
-                    default -> post(reviewer, path + "/merge", seen(seen));
+                    default -> post(reviewer, path + "/merge", seen.conditions());
                 };
         Target after = target();
         if (answer.status() == 200) {
