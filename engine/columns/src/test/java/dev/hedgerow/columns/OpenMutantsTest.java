@@ -20,7 +20,7 @@ final class OpenMutantsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    branchesThatMergeEqualKeysGetOneNodeWithTheRelationshipsOfBoth | columns.open.OpenWriter | identity.isEmpty() && isMerged | false
+                    branchesThatMergeEqualKeysGetOneNodeWithTheRelationshipsOfBoth | columns.open.OpenWriter | identity.isEmpty() && pattern != null | false
                     equalChildrenOfDifferentParentsStayTwoNodes | cypher.update.Creation | isMerge && relationships.isEmpty() | isMerge
                     nodeThatTakesTheFormerKeyOfADeletedOneIsNotTakenForIt | columns.open.OpenWriter | < 0 && !graph.pending().editor().isRetired(id) | < 0
                     entityThatSeveralBranchesCreatedStaysOneInLaterMerges | graph.merge.Incarnations | if (seen.add(joined)) | if (false)
