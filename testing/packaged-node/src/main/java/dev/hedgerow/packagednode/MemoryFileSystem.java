@@ -54,7 +54,10 @@ public final class MemoryFileSystem implements AutoCloseable {
         throw new IllegalStateException("The file system could not be filled", last);
     }
 
-    private long used() {
+    /** Leaves so many bytes free. */
+public void leave(long bytes) { resize(Long.toString(used() + bytes)); }
+
+private long used() {
         try {
             FileStore store = Files.getFileStore(folder);
             return store.getTotalSpace() - store.getUnallocatedSpace();

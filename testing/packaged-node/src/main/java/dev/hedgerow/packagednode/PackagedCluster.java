@@ -1,5 +1,6 @@
 package dev.hedgerow.packagednode;
 
+import java.util.HashMap;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
@@ -33,7 +34,8 @@ public final class PackagedCluster implements AutoCloseable {
     private final Optional<NetworkNamespaces> network;
     private final List<String> flags;
     private final List<PackagedNode> nodes = new ArrayList<>();
-    private boolean usesSessions;
+    private final Map<String, String> variables = new HashMap<>();
+private boolean usesSessions;
 
     /**
      * @param distribution the folder that holds {@code bin/hedgerow}
@@ -68,7 +70,10 @@ public final class PackagedCluster implements AutoCloseable {
         this.flags = List.copyOf(flags);
     }
 
-    /** The number of nodes. */
+    /** Sets a variable of the environment for the nodes that start from now on. */
+public void set(String name, String value) { variables.put(name, value); }
+
+/** The number of nodes. */
     public static int size() {
         return NAMES.size();
     }
@@ -120,7 +125,8 @@ public final class PackagedCluster implements AutoCloseable {
         network.ifPresent(hosts -> all.addAll(List.of("--bind", hosts.address(number))));
         network.ifPresent(_ -> all.add("--insecure"));
         var node = new PackagedNode(distribution, data(number), environment, all);
-        node.startWith(launcher(number));
+        variables.forEach(node::set);
+node.startWith(launcher(number));
         return node;
     }
 
