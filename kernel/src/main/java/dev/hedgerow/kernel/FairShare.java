@@ -24,7 +24,7 @@ public final class FairShare {
     private static final int RESERVE = 8;
     private static final int SMALL = 16;
 
-    private final long total;
+    private final LongSupplier size;
     private final LongSupplier accountMax;
     private final BooleanSupplier hasOneTenant;
     private final ReentrantLock lock = new ReentrantLock();
@@ -48,7 +48,12 @@ public final class FairShare {
      * @param hasOneTenant can block; it is asked only when a tenant wants more than its part
      */
     public FairShare(long total, LongSupplier accountMax, BooleanSupplier hasOneTenant) {
-        this.total = total;
+        this(() -> total, accountMax, hasOneTenant);
+    }
+
+    /** A pool whose size changes. */
+    public FairShare(LongSupplier size, LongSupplier accountMax, BooleanSupplier hasOneTenant) {
+        this.size = size;
         this.accountMax = accountMax;
         this.hasOneTenant = hasOneTenant;
     }
@@ -65,14 +70,16 @@ public final class FairShare {
 
     /** Takes an amount, unless it returns why not. */
     public Optional<Refusal> take(String account, long amount) {
+        long total = size.getAsLong();
         long part = total - total / 4;
-        Optional<Refusal> refusal = take(account, amount, part, true);
+        Optional<Refusal> refusal = take(account, amount, total, part, true);
         return refusal.isPresent() && hasOneTenant.getAsBoolean()
-                ? take(account, amount, total, false)
+                ? take(account, amount, total, total, false)
                 : refusal;
     }
 
-    private Optional<Refusal> take(String account, long amount, long part, boolean isShared) {
+    private Optional<Refusal> take(
+            String account, long amount, long total, long part, boolean isShared) {
         String tenant = tenant(account);
         long ownMax = accountMax.getAsLong();
         lock.lock();
@@ -82,10 +89,10 @@ public final class FairShare {
             if (own > ownMax) {
                 return Optional.of(new Refusal("this token", ownMax));
             }
-            if (isShared && ofTenant > available(part, own)) {
+            if (isShared && ofTenant > available(total, part, own)) {
                 return Optional.of(new Refusal("this tenant", part));
             }
-            if (used + amount > available(total, isShared ? ofTenant : own)) {
+            if (used + amount > available(total, total, isShared ? ofTenant : own)) {
                 return Optional.of(new Refusal("the node", total));
             }
             accounts.put(account, own);
@@ -97,7 +104,7 @@ public final class FairShare {
         }
     }
 
-    private long available(long limit, long held) {
+    private static long available(long total, long limit, long held) {
         return held <= total / SMALL ? limit : limit - limit / RESERVE;
     }
 

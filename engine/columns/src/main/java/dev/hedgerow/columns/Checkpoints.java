@@ -160,10 +160,15 @@ final class Checkpoints {
             }
         }
         ChunkFile file = folder.create(graph.id());
-        folder.save(
-                graph,
-                version.lineage().tip().name(),
-                new Snapshot(version.commit(), version.epoch(), version.tables().in(file), file));
+        try {
+            folder.save(
+                    graph,
+                    version.lineage().tip().name(),
+                    new Snapshot(
+                            version.commit(), version.epoch(), version.tables().in(file), file));
+        } finally {
+            folder.abandon(file);
+        }
     }
 
     /** Returns whether no checkpoint of the graph is unfinished. */

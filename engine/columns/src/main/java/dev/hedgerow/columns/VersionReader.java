@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -128,33 +129,47 @@ final class VersionReader {
     }
 
     private Optional<GraphVersion> withChanges(Graph graph, GraphVersion base, GraphView view) {
-        try (ChunkTarget chunks = target(() -> fileFor(graph, base.file(), base.tables()))) {
-            boolean isMigrated = base.schema().version() != view.schema().version();
-            var batches =
-                    new ChangeBatches(
-                            () ->
-                                    isMigrated
-                                            ? Layouts.migrated(base.tables(), view.schema(), chunks)
-                                            : base.tables(),
-                            chunks,
-                            budget / BATCH_SHARE,
-                            base.file() == null ? 0 : CHANGED_CHUNK_BYTES);
-            if (!view.eachChangeFrom(base.lineage(), batches::add)) {
-                return Optional.empty();
-            }
-            Tables tables = batches.finish();
-            if (chunks.hasFile()) {
-                return Optional.of(inFile(graph, view.lineage(), tables, chunks.file()));
-            }
-            return Optional.of(
-                    isMigrated
-                            ? counted(graph, base, view.lineage(), tables, batches.count())
-                            : changed(graph, base, view.lineage(), tables, batches.count()));
-        }
+        return writing(
+                () -> fileFor(graph, base.file(), base.tables()),
+                chunks -> {
+                    boolean isMigrated = base.schema().version() != view.schema().version();
+                    var batches =
+                            new ChangeBatches(
+                                    () ->
+                                            isMigrated
+                                                    ? Layouts.migrated(
+                                                            base.tables(), view.schema(), chunks)
+                                                    : base.tables(),
+                                    chunks,
+                                    budget / BATCH_SHARE,
+                                    base.file() == null ? 0 : CHANGED_CHUNK_BYTES);
+                    if (!view.eachChangeFrom(base.lineage(), batches::add)) {
+                        return Optional.empty();
+                    }
+                    Tables tables = batches.finish();
+                    if (chunks.hasFile()) {
+                        return Optional.of(inFile(graph, view.lineage(), tables, chunks.file()));
+                    }
+                    return Optional.of(
+                            isMigrated
+                                    ? counted(graph, base, view.lineage(), tables, batches.count())
+                                    : changed(
+                                            graph, base, view.lineage(), tables, batches.count()));
+                });
     }
 
-    private ChunkTarget target(Supplier<ChunkFile> file) {
-        return files == null ? ChunkTarget.memory() : new ChunkTarget(memory::take, file);
+    /** Runs a builder. A file that it has begun is deleted if it fails. */
+    private <T> T writing(Supplier<ChunkFile> file, Function<ChunkTarget, T> builder) {
+        ChunkTarget chunks =
+                files == null ? ChunkTarget.memory() : new ChunkTarget(memory::take, file);
+        try (chunks) {
+            return builder.apply(chunks);
+        } catch (RuntimeException | Error e) {
+            if (files != null && chunks.hasFile()) {
+                files.folder().abandon(chunks.file());
+            }
+            throw e;
+        }
     }
 
     /**
@@ -278,15 +293,18 @@ final class VersionReader {
         }
         refuseAbove(graph, TableBuilder.minimum(view));
         long begun = target.environment().clock().nanos();
-        Tables tables;
-        try (ChunkTarget chunks = target(() -> target.folder().create(graph.id()))) {
-            tables = Layouts.build(view, chunks, bytes -> refuseResident(graph, bytes));
-            if (chunks.hasFile()) {
-                return inFile(graph, lineage, tables, chunks.file());
-            }
-        }
-        GraphVersion version = version(graph, lineage, tables, null);
-        if (target.environment().clock().nanos() - begun > SLOW_NANOS) {
+        GraphVersion version =
+                writing(
+                        () -> target.folder().create(graph.id()),
+                        chunks -> {
+                            Tables tables =
+                                    Layouts.build(
+                                            view, chunks, bytes -> refuseResident(graph, bytes));
+                            return chunks.hasFile()
+                                    ? inFile(graph, lineage, tables, chunks.file())
+                                    : version(graph, lineage, tables, null);
+                        });
+        if (version.file() == null && target.environment().clock().nanos() - begun > SLOW_NANOS) {
             target.checkpoints().start(graph, version);
         }
         return version;
@@ -313,16 +331,19 @@ final class VersionReader {
     /** Moves all values to the file. */
     private GraphVersion inFile(
             Graph graph, Commit.Lineage lineage, Tables tables, ChunkFile file) {
-        Tables stored = tables.in(file);
-        refuseResident(graph, stored.bytes());
-        if (files != null) {
-            files.folder()
-                    .save(
-                            graph,
-                            lineage.tip().name(),
-                            new Snapshot(lineage.commit(), lineage.epoch(), stored, file));
+        SnapshotFolder folder = Objects.requireNonNull(files).folder();
+        try {
+            Tables stored = tables.in(file);
+            refuseResident(graph, stored.bytes());
+            folder.save(
+                    graph,
+                    lineage.tip().name(),
+                    new Snapshot(lineage.commit(), lineage.epoch(), stored, file));
+            return version(graph, lineage, stored, file);
+        } catch (RuntimeException | Error e) {
+            folder.abandon(file);
+            throw e;
         }
-        return version(graph, lineage, stored, file);
     }
 
     /** Bounds the memory for chunks of files. */

@@ -17,6 +17,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -206,8 +208,38 @@ class SnapshotTest {
         byte[] content = Files.readAllBytes(file);
         Files.write(file, java.util.Arrays.copyOf(content, content.length - 1));
         restart();
-        assertThat(file(head())).hasFileName("2");
+        assertThat(file).doesNotExist();
         assertThatHeadEqualsTheStore();
+    }
+
+    @Test
+    void graphWithoutRoomForItsFileFailsAloneAndLeavesNothing() {
+        var free = new AtomicLong(DiskBudget.FLOOR);
+        try (var _ = DiskBudget.open(folder, free::get)) {
+            assertThatThrownBy(this::head)
+                    .isInstanceOfSatisfying(
+                            HedgerowException.class,
+                            e -> assertThat(e.failure()).isEqualTo(Failure.DISK_FULL))
+                    .hasMessageContaining("1 MiB of disk");
+            assertThat(folder.resolve("graphs").resolve(graph.id().value())).isEmptyDirectory();
+
+            free.addAndGet(8 << 20);
+            assertThatHeadEqualsTheStore();
+        }
+    }
+
+    @Test
+    void fileInUseIsDeletedBeforeTheStoreRefusesAWrite() {
+        try (var budget = DiskBudget.open(folder)) {
+            restart();
+            GraphVersion version = head();
+
+            // an open file keeps its space until it is truncated
+            assertThat(budget.admitsStore(() -> version.isDamaged() ? DiskBudget.RESERVE : 0))
+                    .isTrue();
+            assertThat(file(version)).doesNotExist();
+            assertThatHeadEqualsTheStore();
+        }
     }
 
     @Test

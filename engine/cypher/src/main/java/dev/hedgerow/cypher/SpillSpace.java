@@ -22,10 +22,7 @@ public interface SpillSpace {
     /** An empty file. The query closes it. */
     RunFile create();
 
-    /**
-     * Records in runs. Methods and iterators fail with LIMIT_EXCEEDED beyond a quota, DISK_FULL,
-     * CORRUPT or CANCELLED.
-     */
+    /** Records in runs. Methods and iterators fail with DISK_FULL, CORRUPT or CANCELLED. */
     interface RunFile extends AutoCloseable {
         /** Appends to the current run. */
         void add(byte[] record);

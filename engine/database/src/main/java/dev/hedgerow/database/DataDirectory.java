@@ -7,6 +7,7 @@ import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphParts;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -43,7 +44,12 @@ final class DataDirectory {
     private DataDirectory() {}
 
     /** The parts that are open. The lock is released last. */
-    record Opened(FolderLock lock, Engine engine) {}
+    record Opened(FolderLock lock, DiskBudget disk, Engine engine) {
+        void release() {
+            disk.close();
+            lock.close();
+        }
+    }
 
     static Opened open(Path data, DatabaseOptions options) {
         if (PrivateFolders.isUnused(data)) {
@@ -54,18 +60,22 @@ final class DataDirectory {
         }
         FolderLock lock = FolderLock.take(data);
         Store store = null;
+        DiskBudget disk = null;
         try {
             requireStandalone(data);
             Stream.of("store", "volumes", "libraries")
                     .map(data::resolve)
                     .forEach(PrivateFolders::make);
+            disk = Identity.openBudget(data);
             prepare(data);
-
             store = Stores.open(data.resolve("store"), options.environment());
-            return new Opened(lock, start(data, store, options));
+            return new Opened(lock, disk, start(data, store, options));
         } catch (RuntimeException | Error e) {
             if (store != null) {
                 store.close();
+            }
+            if (disk != null) {
+                disk.close();
             }
             lock.close();
             throw e;

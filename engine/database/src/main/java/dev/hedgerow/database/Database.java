@@ -11,7 +11,6 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.OperationId;
@@ -48,14 +47,15 @@ public final class Database implements AutoCloseable {
 
     private final Engine engine;
     private final Program program;
-    private final Optional<FolderLock> lock;
+    private final Optional<DataDirectory.Opened> directory;
     private final ReentrantLock closing = new ReentrantLock();
     private @Nullable Shield<Boolean> closer;
 
-    private Database(Engine engine, DatabaseOptions options, Optional<FolderLock> lock) {
+    private Database(
+            Engine engine, DatabaseOptions options, Optional<DataDirectory.Opened> directory) {
         this.engine = engine;
         this.program = new Program(engine, options);
-        this.lock = lock;
+        this.directory = directory;
     }
 
     /** Opens a database with the default options; see {@link #open(Path, DatabaseOptions)}. */
@@ -79,7 +79,7 @@ public final class Database implements AutoCloseable {
                                 "database-open",
                                 () -> DataDirectory.open(data, options))
                         .result();
-        return new Database(opened.engine(), options, Optional.of(opened.lock()));
+        return new Database(opened.engine(), options, Optional.of(opened));
     }
 
     /**
@@ -292,7 +292,7 @@ public final class Database implements AutoCloseable {
             program.close();
             engine.stop();
         } finally {
-            lock.ifPresent(FolderLock::close);
+            directory.ifPresent(DataDirectory.Opened::release);
         }
         return true;
     }

@@ -129,9 +129,9 @@ class SpillTest {
         assumeTrue(output.startsWith("mounted"), "needs a mount namespace");
         assertThat(output)
                 .contains(
-                        "beyond the quota: LIMIT_EXCEEDED",
+                        "beyond the quota: DISK_FULL",
                         "write: ok",
-                        "full: LIMIT_EXCEEDED",
+                        "full: DISK_FULL",
                         "read: ok",
                         "with room: ok");
         assertThat(process.waitFor()).isZero();

@@ -5,6 +5,7 @@ import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.embeddings.ProviderFailure;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -164,6 +165,12 @@ final class ModelHub {
                     Failure.UNAVAILABLE, "the model hub has stopped sending " + name);
         }
         long total = expectedBytes;
+        try (var claim = DiskClaim.shared(file)) {
+            claim.add(Math.max(1, total - bytes));
+        } catch (IOException e) {
+            throw new ProviderFailure(
+                    Failure.DISK_FULL, "%s cannot be stored. %s".formatted(name, e.getMessage()));
+        }
         status.accept(
                 "downloading %s, %d%s MiB"
                         .formatted(name, bytes >> 20, total == 0 ? "" : " of " + (total >> 20)));

@@ -22,6 +22,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -613,9 +614,11 @@ public final class Queries {
     }
 
     /**
-     * Lets a tenant use all working memory only while the supplier says that it is the only one.
+     * Lets a tenant use all working memory and temporary disk space only while the supplier says
+     * that it is the only one.
      */
     public void shareByTenant(BooleanSupplier hasOneTenant) {
         scheduler.shareByTenant(hasOneTenant);
+        DiskBudget.of(graphs.temporaryFolder()).shareByTenant(hasOneTenant);
     }
 }

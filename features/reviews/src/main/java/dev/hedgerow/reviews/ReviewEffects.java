@@ -72,10 +72,7 @@ final class ReviewEffects {
      * @param captions by label, the property that names its nodes
      */
     private record Kept(
-            MergeRequest merge,
-            long epoch,
-            Map<String, String> captions,
-            Effect effect) {
+            MergeRequest merge, long epoch, Map<String, String> captions, Effect effect) {
         boolean hasResolutionsOf(MergeRequest other) {
             return merge.resolutions().equals(other.resolutions())
                     && merge.otherwise().equals(other.otherwise())

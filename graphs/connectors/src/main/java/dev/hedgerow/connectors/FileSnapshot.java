@@ -9,11 +9,14 @@ import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.imports.SchemaEdit;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +47,7 @@ public final class FileSnapshot implements AutoCloseable {
             Pattern.compile("(?i).*?(\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz)?)");
 
     private final Path folder;
+    private final DiskClaim claim;
     private final List<String> notes = new ArrayList<>();
     private final List<RowSource> opened = new ArrayList<>();
     private final Proposal proposal;
@@ -62,15 +66,23 @@ public final class FileSnapshot implements AutoCloseable {
             throw HedgerowException.ofFile(
                     e, "The files of %s cannot be copied".formatted(location));
         }
+        claim = DiskClaim.of(ResourceAccount.current().owner(), folder);
         try {
-            proposal = convert(copy(location, progress), previous);
-        } catch (IOException e) {
-            close();
-            throw HedgerowException.ofFile(
-                    e, "The files of %s cannot be copied".formatted(location));
+            proposal = claim.bind(() -> read(location, previous, progress));
         } catch (RuntimeException e) {
             close();
             throw e;
+        }
+    }
+
+    private Proposal read(Location location, SourceSchema previous, LongConsumer progress) {
+        try {
+            Proposal found = convert(copy(location, progress), previous);
+            claim.measure();
+            return found;
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(
+                    e, "The files of %s cannot be copied".formatted(location));
         }
     }
 
@@ -106,8 +118,9 @@ public final class FileSnapshot implements AutoCloseable {
                     Files.createDirectories(folder.resolve("in" + inputs.size()))
                             .resolve(name.replace(':', '_'));
             progress.accept(0);
-            try (InputStream bytes = location.read(file.name())) {
-                Files.copy(bytes, copy);
+            try (InputStream bytes = location.read(file.name());
+                    OutputStream target = DiskClaim.create(copy)) {
+                bytes.transferTo(target);
             }
             inputs.add(
                     InputFile.parse(
@@ -218,7 +231,8 @@ public final class FileSnapshot implements AutoCloseable {
     @Override
     public void close() {
         opened.forEach(RowSource::close);
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (claim;
+                Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -1,6 +1,7 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.batch.BatchWriter;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.FilterOutputStream;
@@ -40,9 +41,9 @@ public final class ConvertedBytes {
         return ScopedValue.where(CURRENT, this).call(conversion::get);
     }
 
-    /** Creates a file whose bytes count. Its stream can always be flushed and closed. */
+    /** Creates a file whose bytes count. This limit never fails its stream. */
     public static OutputStream create(Path file) throws IOException {
-        OutputStream stream = Files.newOutputStream(file);
+        OutputStream stream = DiskClaim.create(file);
         return CURRENT.isBound() ? CURRENT.get().counted(stream) : stream;
     }
 

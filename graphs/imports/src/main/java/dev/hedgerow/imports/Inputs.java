@@ -4,10 +4,14 @@ import dev.hedgerow.imports.format.BadRows;
 import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.imports.format.ForeignFormats;
 import dev.hedgerow.imports.format.GraphColumn;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -131,8 +135,13 @@ final class Inputs {
             Files.createDirectories(rejected.resolveSibling(""));
             String header = Files.exists(rejected) ? "" : "file,line,problem,text\n";
             try (var target =
-                    Files.newBufferedWriter(
-                            rejected, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                    new BufferedWriter(
+                            new OutputStreamWriter(
+                                    DiskClaim.create(
+                                            rejected,
+                                            StandardOpenOption.CREATE,
+                                            StandardOpenOption.APPEND),
+                                    StandardCharsets.UTF_8))) {
                 target.write(header);
                 bad.write(file.dialect(), target);
             }

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.BufferedInputStream;
@@ -130,7 +131,7 @@ public final class ZipArchive {
         if (Files.exists(file)) {
             throw refused(Failure.ROWS_INVALID, "it has two files with the name " + name);
         }
-        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+        try (OutputStream out = DiskClaim.create(file, StandardOpenOption.CREATE_NEW)) {
             copy(content, out);
         }
         return file;

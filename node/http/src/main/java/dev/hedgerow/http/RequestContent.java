@@ -3,11 +3,13 @@ package dev.hedgerow.http;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Form;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.JsonSize;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +39,9 @@ final class RequestContent implements HttpCall.Content {
     private final Clock clock;
     private byte @Nullable [] read;
 
+    /** The first owner of the request is its account; later ones are its tenant. */
+    private @Nullable String account;
+
     RequestContent(
             Request request,
             JsonBodies json,
@@ -59,6 +64,7 @@ final class RequestContent implements HttpCall.Content {
     @Override
     public void chargeTo(Quota quota, String owner) {
         reservation.join(quota, owner);
+        account = account == null ? owner : account;
     }
 
     @Override
@@ -141,14 +147,32 @@ final class RequestContent implements HttpCall.Content {
                         .maxMemoryPartSize(FIELD_BYTES_MAX)
                         .useFilesForPartsWithoutFileName(false)
                         .build();
+        var claim = DiskClaim.of(account == null ? "" : account, settings.folder());
         try {
-            Content.Source body = Content.Source.from(stream());
-            return form(MultiPartFormData.getParts(body, request, type, config), filePart);
+            Content.Source body = Content.Source.from(charged(stream(), claim));
+            return form(MultiPartFormData.getParts(body, request, type, config), filePart, claim);
         } catch (RuntimeException e) {
+            claim.close();
             // otherwise Jetty requests the form again after the call, and fails
             request.removeAttribute(MultiPartFormData.class.getName());
             throw unreadable(e);
         }
+    }
+
+    /** Jetty writes the files of a form itself, so their bytes are charged as it reads them. */
+    private static InputStream charged(InputStream body, DiskClaim claim) {
+        return new FilterInputStream(body) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = in.read(bytes, offset, length);
+                try {
+                    claim.add(Math.max(0, count));
+                } catch (IOException e) {
+                    throw HedgerowException.ofFile(e, "The files of the form cannot be stored");
+                }
+                return count;
+            }
+        };
     }
 
     /** The file of a part. A small part is in memory, and gets a copy. */
@@ -165,11 +189,12 @@ final class RequestContent implements HttpCall.Content {
         }
     }
 
-    private Form form(MultiPartFormData.Parts parts, String filePart) {
+    private Form form(MultiPartFormData.Parts parts, String filePart, DiskClaim claim) {
         var copies = new ArrayList<Path>();
         var form =
                 new Form(() -> {
-                    try (parts) {
+                    try (claim;
+                            parts) {
                         copies.forEach(DurableFiles::delete);
                     }
                 });

@@ -6,6 +6,7 @@ import dev.hedgerow.core.EventSink;
 import dev.hedgerow.core.Form;
 import dev.hedgerow.core.LineSink;
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -304,6 +305,16 @@ class HttpServerTest {
         String large = part("name=\"file\"; filename=\"a\"", "y".repeat(6000)) + "--b--\r\n";
         assertThat(post("/forms", "multipart/form-data; boundary=b", large).statusCode())
                 .isEqualTo(413);
+        assertFolderIsEmpty();
+    }
+
+    @Test
+    void formIsRefusedBeforeItEntersTheReserveOfTheStore() throws Exception {
+        String body = part("name=\"file\"; filename=\"a\"", "y".repeat(3000)) + "--b--\r\n";
+        try (var _ = DiskBudget.open(folder, () -> DiskBudget.RESERVE)) {
+            assertThat(post("/forms", "multipart/form-data; boundary=b", body).body())
+                    .contains("disk_full");
+        }
         assertFolderIsEmpty();
     }
 

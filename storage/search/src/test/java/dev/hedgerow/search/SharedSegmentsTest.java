@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.search.Notes.Note;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -199,5 +201,33 @@ final class SharedSegmentsTest {
                 new SearchIndexes.Settings(bytes, Optional.empty(), 16 << 10),
                 Environment.system().clock(),
                 SearchIndexes.Workers.CALLER);
+    }
+
+    @Test
+    void segmentsYieldToTheStoreAndSearchesContinue() throws IOException {
+        var free = new AtomicLong(1L << 30);
+        try (var budget = DiskBudget.open(folder, free::get);
+                SearchIndexes indexes = open()) {
+            assertThat(search(indexes.of("a", 0), KITES, "kite")).hasSize(COUNT);
+            assertThat(segments()).isNotEmpty();
+            free.set(DiskBudget.RESERVE - 1);
+
+            assertThat(budget.admitsStore(free::get)).isFalse();
+            assertThat(search(indexes.of("a", 0), KITES, "kite")).hasSize(COUNT);
+            assertThat(segments()).isEmpty();
+        }
+    }
+
+    @Test
+    void unfinishedSegmentIsDeletedAtTheStart() throws IOException {
+        try (SearchIndexes indexes = open()) {
+            assertThat(search(indexes.of("a", 0), KITES, "kite")).hasSize(COUNT);
+        }
+        List<Path> all = segments();
+        Files.delete(all.getFirst().resolveSibling("segments_1"));
+
+        open().close();
+
+        assertThat(segments()).isEqualTo(all.subList(1, all.size()));
     }
 }

@@ -2,8 +2,10 @@ package dev.hedgerow.store;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.SortBuffer;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -26,6 +28,7 @@ public final class SpillFile implements AutoCloseable {
     private static final int BUFFER = 1 << 16;
 
     private final FileChannel file;
+    private final DiskClaim claim;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
     private final CRC32C sum = new CRC32C();
     private long sectionBegin;
@@ -37,8 +40,13 @@ public final class SpillFile implements AutoCloseable {
     /** A run of consecutive records, given by the byte offsets of its start and end. */
     public record Section(long from, long to, long checksum) {}
 
-    /** Creates a file in an existing directory. */
+    /** Creates a file in an existing directory, for the account of the running request. */
     public SpillFile(Path folder) {
+        this(folder, ResourceAccount.current().owner());
+    }
+
+    public SpillFile(Path folder, String account) {
+        claim = DiskClaim.of(account, folder);
         try {
             Path path = Files.createTempFile(folder, "sort", ".tmp");
             file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -90,9 +98,11 @@ public final class SpillFile implements AutoCloseable {
         unsummed = 0;
         buffer.flip();
         try {
+            claim.add(buffer.remaining());
             while (buffer.hasRemaining()) {
                 file.write(buffer);
             }
+            claim.settle();
         } catch (IOException e) {
             throw failed(e);
         }
@@ -131,7 +141,7 @@ public final class SpillFile implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
+        try (claim) {
             file.close();
         } catch (IOException e) {
             throw failed(e);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.store.SpillFile.Section;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,6 +54,25 @@ final class SpillFileTest {
                     .forEach(damaged ->
                             assertThatThrownBy(() -> sizes(file.read(damaged)))
                                     .hasMessageContaining("damaged"));
+        }
+    }
+
+    @Test
+    void fileStopsAtTheShareOfItsAccountAndReturnsItWhenClosed() {
+        try (var _ = DiskBudget.open(folder, () -> DiskBudget.FLOOR + (1 << 20))) {
+            var record = new byte[1 << 20];
+            try (var file = new SpillFile(folder, "a/1")) {
+                assertThatThrownBy(
+                                () -> {
+                                    for (int i = 0; i < 4; i++) {
+                                        file.add(new byte[0], record);
+                                    }
+                                })
+                        .hasMessageContaining("temporary files of the node");
+            }
+            try (var file = new SpillFile(folder, "a/2")) {
+                file.add(new byte[0], new byte[400 << 10]);
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.properties.HasName;
@@ -19,6 +20,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.lang.annotation.Annotation;
 import java.time.Instant;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
@@ -83,6 +85,66 @@ final class BoundariesTest {
                     .should()
                     .callMethod(Runtime.class, "maxMemory")
                     .because("the shares of the heap must add up; name yours in HeapBudget");
+
+    /** The classes that hold a {@code DiskClaim} for the files that they open. */
+    private static final String CLAIMING =
+            "DiskClaim|ChunkFile|SpillFile|MappedTables|SegmentWriter|RequestContent|ModelHub";
+
+    /** The store, its logs and copies, and the few small files and libraries that a start needs. */
+    private static final String OF_THE_STORE =
+            "Backups|StoreFolder|LogFile|WalTailCheck|ClusterRecovery|StoreCopies|CommitMark|VoteFile|CellBackup|RocksLibrary|NativeLibraries|DurableFiles|FolderLock|NodeFiles|KeptPorts|Logs";
+
+    /** These only read, or write outside every data directory. */
+    private static final String ELSEWHERE =
+            "ParquetSource|BatchReader|FolderLocation|ExportReader|LocalProvider";
+
+    private static final Set<String> WRITING_CALLS =
+            Set.of(
+                    "Files.newOutputStream",
+                    "Files.newBufferedWriter",
+                    "Files.newByteChannel",
+                    "Files.write",
+                    "Files.writeString",
+                    "Files.copy",
+                    "FileChannel.open",
+                    "AsynchronousFileChannel.open",
+                    "FileOutputStream.<init>",
+                    "FileWriter.<init>",
+                    "RandomAccessFile.<init>",
+                    "FileHandler.<init>",
+                    "BodySubscribers.ofFile",
+                    "BodyHandlers.ofFile",
+                    "FSDirectory.open",
+                    "MMapDirectory.<init>",
+                    "MultiPartFormData.getParts");
+
+    @ArchTest
+    static final ArchRule EVERY_FILE_OF_A_DATA_DIRECTORY_IS_IN_THE_DISK_BUDGET =
+            noClasses()
+                    .that(
+                            resideOutsideOfPackages(
+                                    "dev.hedgerow.client..",
+                                    "dev.hedgerow.cli..",
+                                    "dev.hedgerow.bench..",
+                                    "dev.hedgerow.harness..",
+                                    "dev.hedgerow.packagednode..",
+                                    "dev.hedgerow.testsupport..",
+                                    "dev.hedgerow.simulation..",
+                                    "dev.hedgerow.torture.."))
+                    .and()
+                    .haveNameNotMatching(
+                            ".*\\.(%s|%s|%s)(\\$.*)?".formatted(CLAIMING, OF_THE_STORE, ELSEWHERE))
+                    .should()
+                    .callCodeUnitWhere(
+                            DescribedPredicate.<JavaCall<?>>describe(
+                                    "a file is opened for writing",
+                                    call ->
+                                            WRITING_CALLS.contains(
+                                                    call.getTargetOwner().getSimpleName()
+                                                            + "."
+                                                            + call.getName())))
+                    .because(
+                            "no other file may enter the store's reserve; write it through a DiskClaim");
 
     @ArchTest
     static final ArchRule ROCKSDB_IS_KNOWN_TO_THE_STORE =

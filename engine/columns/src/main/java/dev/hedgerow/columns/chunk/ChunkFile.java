@@ -1,5 +1,7 @@
 package dev.hedgerow.columns.chunk;
 
+import dev.hedgerow.kernel.DiskBudget;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file with chunks, which are appended and never changed. It ends with a directory, which says
@@ -19,7 +22,9 @@ import java.util.zip.CRC32C;
  * MAGIC]}. Each of these blocks begins with {@code [4 B length][4 B checksum]}, so the file can be
  * verified without its directory.
  *
- * <p>Versions that use the file can still read it after it was deleted. Thread-safe.
+ * <p>Versions that use the file can still read it after it was deleted, until it is {@linkplain
+ * #discard discarded}. A new file for which the disk has no room is discarded at once, but counts
+ * its further bytes, so that the failure at its end has its size. Thread-safe.
  */
 public final class ChunkFile {
     private static final long MAGIC = 0x68656467_636f6c33L;
@@ -37,6 +42,11 @@ public final class ChunkFile {
     private ByteBuffer buffer = ByteBuffer.allocate(0);
     private volatile long written;
     private volatile boolean damaged;
+    private volatile boolean isDiscarded;
+
+    /** Why a new file only counts its bytes. */
+    private volatile @Nullable IOException refusal;
+
     private final AtomicLong loadedBytes = new AtomicLong();
 
     /** The end of the last directory, or 0. */
@@ -91,8 +101,40 @@ public final class ChunkFile {
                 cause, "The file %s with a graph could not be used".formatted(path));
     }
 
+    private HedgerowException noRoom(IOException cause, String about) {
+        return HedgerowException.causedBy(
+                cause,
+                Failure.DISK_FULL,
+                "The graph does not fit into memory, and its snapshot file needs %s %,d MiB of disk besides the store's %d MiB. Free disk space, or raise the setting 'query-memory'."
+                        .formatted(about, Math.ceilDiv(written, 1 << 20), DiskBudget.FLOOR >> 20));
+    }
+
+    /** Frees the file's space, which deleting does not do while it is open. Its readers fail. */
+    public void discard() {
+        lock.lock();
+        try {
+            isDiscarded = true;
+            damaged = true;
+            if (channel.isOpen()) {
+                use(false, () -> channel.truncate(0));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private HedgerowException damaged() {
         damaged = true;
+        IOException refused = refusal;
+        if (refused != null) {
+            return noRoom(refused, "at least");
+        }
+        if (isDiscarded) {
+            return HedgerowException.of(
+                    Failure.UNAVAILABLE,
+                    "The snapshot file %s was deleted, because the store needs the disk space. No data is lost. Try again: the graph is read from the store."
+                            .formatted(path));
+        }
         return HedgerowException.of(
                 Failure.UNAVAILABLE,
                 "The snapshot file %s is damaged. No data is lost. Try again: the graph is read from the store."
@@ -199,7 +241,28 @@ public final class ChunkFile {
         return into.putInt(bytes.remaining()).putInt(checksum).put(bytes);
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock, and read without it
     private void write(ByteBuffer bytes) {
+        try (var claim = DiskClaim.shared(path)) {
+            if (!isDiscarded) {
+                claim.add(bytes.remaining());
+                transfer(bytes);
+                return;
+            }
+        } catch (IOException e) {
+            if (isComplete()) {
+                throw failed(e, path);
+            }
+            refusal = e;
+            discard();
+        }
+        if (refusal == null) {
+            throw damaged();
+        }
+        written += bytes.remaining();
+    }
+
+    private void transfer(ByteBuffer bytes) {
         use(
                 false,
                 () -> {
@@ -301,6 +364,10 @@ public final class ChunkFile {
             var _ = append(trailer, checksum(trailer), 0);
             flush();
             buffer = ByteBuffer.allocate(0);
+            IOException refused = refusal;
+            if (refused != null) {
+                throw noRoom(refused, "about");
+            }
             use(false, () -> channel.force(true));
             complete = written;
         } finally {
@@ -328,5 +395,15 @@ public final class ChunkFile {
         }
         loadedBytes.accumulateAndGet(loaded, Math::max);
         return read(position, (int) length, checksum);
+    }
+
+    /** Whether a file ends with a trailer, unlike one whose process ended while it wrote. */
+    public static boolean isFinished(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            ByteBuffer last = ByteBuffer.allocate(Long.BYTES);
+            return channel.size() >= TRAILER
+                    && channel.read(last, channel.size() - Long.BYTES) == Long.BYTES
+                    && last.getLong(0) == MAGIC;
+        }
     }
 }

@@ -11,6 +11,8 @@ import dev.hedgerow.columns.table.TablesDirectory;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.DiskBudget;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
@@ -20,12 +22,19 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -56,6 +65,12 @@ public final class SnapshotFolder {
     private final Cache<Path, ChunkFile> open =
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
+    /**
+     * The deleted files that versions may still read, so that they keep their space. Needs {@link
+     * #names}.
+     */
+    private final Set<ChunkFile> unlinked = Collections.newSetFromMap(new WeakHashMap<>());
+
     /** Held while a path is created, opened or deleted, because names are used again. */
     private final ReentrantLock names = new ReentrantLock();
 
@@ -66,6 +81,101 @@ public final class SnapshotFolder {
     public SnapshotFolder(Path folder, ChunkCache cache) {
         this.folder = folder;
         this.cache = cache;
+        try {
+            for (Path file : all()) {
+                if (!ChunkFile.isFinished(file)) {
+                    Files.delete(file);
+                }
+            }
+        } catch (IOException | HedgerowException e) {
+            LOG.log(Level.WARNING, "Unfinished files may be left in " + folder, e);
+        }
+        DiskBudget.of(folder).add(this::shrink);
+    }
+
+    /** The files of all graphs, the least recently written first. */
+    private List<Path> all() throws IOException {
+        var times = new HashMap<Path, Long>();
+        for (String graph : DurableFiles.names(folder)) {
+            for (Path file :
+                    GraphId.matches(graph) ? numbered(folder.resolve(graph)) : List.<Path>of()) {
+                try {
+                    times.put(file, Files.getLastModifiedTime(file).toMillis());
+                } catch (NoSuchFileException _) {
+                    // another thread has deleted it
+                }
+            }
+        }
+        return times.entrySet().stream()
+                .sorted(
+                        Map.Entry.<Path, Long>comparingByValue()
+                                .thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * A writer calls this with the lock of its file, so no file's lock is taken under {@link
+     * #names}.
+     */
+    private void shrink(boolean alsoUsed, BooleanSupplier isEnough) {
+        try {
+            if (alsoUsed) {
+                discardUnlinked(isEnough);
+            }
+            for (Path path : isEnough.getAsBoolean() ? List.<Path>of() : all()) {
+                if (isEnough.getAsBoolean()) {
+                    return;
+                }
+                remove(path, alsoUsed);
+                if (alsoUsed) {
+                    discardUnlinked(isEnough);
+                }
+            }
+        } catch (IOException | HedgerowException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "Snapshot files in %s were not deleted to make room".formatted(folder),
+                    e);
+        }
+    }
+
+    private void remove(Path path, boolean alsoUsed) throws IOException {
+        names.lock();
+        try {
+            if (open.getIfPresent(path) == null && Files.exists(path)) {
+                // the channel of a file that no version uses can stay open until it is collected
+                ChunkFile.open(path, cache).discard();
+            } else if (!alsoUsed) {
+                return;
+            }
+            unlink(path);
+        } finally {
+            names.unlock();
+        }
+    }
+
+    private void discardUnlinked(BooleanSupplier isEnough) {
+        List<ChunkFile> files;
+        names.lock();
+        try {
+            files = List.copyOf(unlinked);
+        } finally {
+            names.unlock();
+        }
+        for (ChunkFile file : files) {
+            if (!isEnough.getAsBoolean()) {
+                file.discard();
+            }
+        }
+    }
+
+    /** Deletes a file whose writer has ended, unless a version in it is complete. */
+    public void abandon(ChunkFile file) {
+        if (!file.isComplete()) {
+            delete(file);
+            file.discard();
+        }
     }
 
     /**
@@ -123,7 +233,7 @@ public final class SnapshotFolder {
         names.lock();
         try {
             Files.deleteIfExists(path);
-            open.invalidate(path);
+            Optional.ofNullable(open.asMap().remove(path)).ifPresent(unlinked::add);
         } finally {
             names.unlock();
         }
@@ -225,10 +335,16 @@ public final class SnapshotFolder {
 
     /** Deletes a file that is damaged. Versions that use it can still read the rest. */
     public void delete(ChunkFile file) {
+        names.lock();
         try {
-            unlink(file.path());
+            // a newer file can have its name
+            if (file.equals(open.getIfPresent(file.path()))) {
+                unlink(file.path());
+            }
         } catch (IOException e) {
             LOG.log(Level.WARNING, "A damaged file is left: " + file.path(), e);
+        } finally {
+            names.unlock();
         }
     }
 

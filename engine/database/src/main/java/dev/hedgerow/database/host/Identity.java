@@ -2,6 +2,7 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.InstanceState;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -40,6 +41,20 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation, l
 
     public Identity withEpoch(long next) {
         return new Identity(instance, volume, incarnation, next);
+    }
+
+    /**
+     * Opens the budget of a locked data directory. If the store has no room, the derived files go
+     * now, since it opens before their owners.
+     */
+    public static DiskBudget openBudget(Path data) {
+        Path volumes = data.resolve("volumes");
+        if (data.toFile().getUsableSpace() < DiskBudget.RESERVE) {
+            DurableFiles.names(volumes)
+                    .forEach(volume ->
+                            DurableFiles.delete(volumes.resolve(volume).resolve("snapshots")));
+        }
+        return DiskBudget.open(data);
     }
 
     /** Returns the directory of the volume's derived files, and creates it if it is missing. */

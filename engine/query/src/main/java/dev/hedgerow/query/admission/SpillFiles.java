@@ -6,7 +6,6 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.SpillFile;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -14,19 +13,16 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
  * The spill files of all queries. They have no names, so they end with their process. Thread-safe.
- *
- * <p>Of the disk space that is free without them, all together get half, so that commits go on, and
- * one token a quarter.
  */
 public final class SpillFiles {
-    private static final long STEP_BYTES = 1 << 20;
+
     private static final byte[] NO_KEY = {};
 
     private final Optional<Path> folder;
@@ -65,7 +61,7 @@ public final class SpillFiles {
         OpenFile file;
         try {
             Path real = Files.createDirectories(folder.orElseThrow());
-            file = new OpenFile(space, Files.getFileStore(real), new SpillFile(real));
+            file = new OpenFile(space, new SpillFile(real, space.owner()));
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e, "The query needs a temporary file, and could not create it");
@@ -105,15 +101,7 @@ public final class SpillFiles {
 
     /** The bytes of all files, about. */
     public long bytes() {
-        return bytes(_ -> true);
-    }
-
-    private long bytes(Predicate<String> owners) {
-        return locked(() ->
-                files.stream()
-                        .filter(file -> owners.test(file.space.owner()))
-                        .mapToLong(file -> file.charged)
-                        .sum());
+        return locked(() -> files.stream().mapToLong(file -> file.written.getOpaque()).sum());
     }
 
     private <T> T locked(Supplier<T> work) {
@@ -127,50 +115,25 @@ public final class SpillFiles {
 
     private final class OpenFile implements SpillSpace.RunFile {
         private final Space space;
-        private final FileStore disk;
+
         private final SpillFile file;
-        private long written;
-        private volatile long charged;
+        private final AtomicLong written = new AtomicLong();
         private volatile boolean isClosed;
 
-        OpenFile(Space space, FileStore disk, SpillFile file) {
+        OpenFile(Space space, SpillFile file) {
             this.space = space;
-            this.disk = disk;
+
             this.file = file;
         }
 
         @Override
         public void add(byte[] record) {
-            written += 2 * Integer.BYTES + record.length;
-            if (written > charged) {
-                charge();
-            }
+            written.setOpaque(written.getPlain() + 2 * Integer.BYTES + record.length);
             var _ =
                     guarded(() -> {
                         file.add(NO_KEY, record);
                         return true;
                     });
-        }
-
-        private void charge() {
-            long free;
-            try {
-                free = disk.getUsableSpace() + bytes();
-            } catch (IOException e) {
-                throw HedgerowException.ofFile(e, "The free space for temporary files is unknown");
-            }
-            charged = Math.ceilDiv(written, STEP_BYTES) * STEP_BYTES;
-            if (bytes(space.owner()::equals) > free / 4) {
-                throw HedgerowException.of(
-                        Failure.LIMIT_EXCEEDED,
-                        "The queries of this token need more than %,d MiB of temporary files for sorting, grouping and joins, a quarter of the free disk. Read less data."
-                                .formatted((free / 4) >> 20));
-            }
-            if (bytes() > free / 2) {
-                throw HedgerowException.of(
-                        Failure.OVERLOADED,
-                        "Other queries hold the disk space for temporary files: try again when they have ended, or cancel them");
-            }
         }
 
         @Override

@@ -10,16 +10,20 @@ import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
 import java.io.BufferedReader;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +54,7 @@ final class ImportFolder implements AutoCloseable {
     private static final int BUFFER = 1 << 16;
 
     private final Path path;
+    private final DiskClaim claim;
 
     /** Matches the directory of a stored file. */
     private final Pattern directories;
@@ -78,7 +83,8 @@ final class ImportFolder implements AutoCloseable {
     /**
      * @param isValid whether the token of the import is still valid
      */
-    ImportFolder(Path path, Clock clock, BooleanSupplier isValid) {
+    ImportFolder(Path path, String account, Clock clock, BooleanSupplier isValid) {
+        this.claim = DiskClaim.of(account, path);
         this.path = path;
         this.directories =
                 Pattern.compile(Pattern.quote(path.toString()) + "/(?:files|paths/([^/]+))/");
@@ -104,13 +110,31 @@ final class ImportFolder implements AutoCloseable {
                 throw missing();
             }
             usedAt = clock.nanos();
-            return part.get();
+            return claim.bind(part);
         } catch (HedgerowException e) {
             throw ended && e.failure() != Failure.NOT_FOUND ? cancelled() : e;
         } finally {
             usedAt = clock.nanos();
             lock.unlock();
         }
+    }
+
+    /**
+     * Does a part that writes or deletes files. The account is then charged for those that are
+     * left.
+     */
+    private <T> T change(Supplier<T> part) {
+        return use(() -> {
+            try {
+                return part.get();
+            } finally {
+                try {
+                    claim.measure();
+                } catch (IOException _) {
+                    // the files exist already, and the next one is refused
+                }
+            }
+        });
     }
 
     private static HedgerowException cancelled() {
@@ -148,7 +172,7 @@ final class ImportFolder implements AutoCloseable {
                             .formatted(NAME_MAX));
         }
         origin.ifPresent(each -> checkOrigin(name, each));
-        return use(() -> {
+        return change(() -> {
             requireRoom(files.containsKey(name) ? 0 : 1);
             remove(name);
             loaded = Optional.empty();
@@ -264,7 +288,7 @@ final class ImportFolder implements AutoCloseable {
 
     private long copy(InputStream content, Path file, long bytesMax) throws IOException {
         long bytes = 0;
-        try (OutputStream output = Files.newOutputStream(file)) {
+        try (OutputStream output = DiskClaim.create(file)) {
             var buffer = new byte[BUFFER];
             for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
                 checkOpen();
@@ -356,7 +380,7 @@ final class ImportFolder implements AutoCloseable {
     }
 
     private <T> T convert(Function<Path, T> conversion) {
-        return use(() -> {
+        return change(() -> {
             if (files.isEmpty()) {
                 throw missing();
             }
@@ -386,7 +410,7 @@ final class ImportFolder implements AutoCloseable {
      * @param target describes what gets the rows, and tells a repetition from another load
      */
     ImportLoad.Loaded load(String target, Function<Converted, ImportLoad.Loaded> action) {
-        return use(() -> {
+        return change(() -> {
             if (loaded.isPresent() && !target.equals(loadedInto)) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
@@ -415,7 +439,8 @@ final class ImportFolder implements AutoCloseable {
 
     /** Opens the CSV file of the rows that the last proposal has skipped. */
     InputStream skipped() {
-        return preview(_ -> skipped.map(this::withNames).orElseGet(InputStream::nullInputStream));
+        return change(() ->
+                preview(_ -> skipped.map(this::withNames).orElseGet(InputStream::nullInputStream)));
     }
 
     private InputStream withNames(Path rows) {
@@ -423,7 +448,10 @@ final class ImportFolder implements AutoCloseable {
         // an earlier request can still be reading it
         DurableFiles.delete(copy);
         try (BufferedReader source = Files.newBufferedReader(rows);
-                Writer target = Files.newBufferedWriter(copy)) {
+                Writer target =
+                        new BufferedWriter(
+                                new OutputStreamWriter(
+                                        DiskClaim.create(copy), StandardCharsets.UTF_8))) {
             for (String line = source.readLine(); line != null; line = source.readLine()) {
                 target.write(named(line, directory -> directory.replace("\"", "\"\"")) + "\n");
             }
@@ -472,7 +500,7 @@ final class ImportFolder implements AutoCloseable {
     public void close() {
         ended = true;
         lock.lock();
-        try {
+        try (claim) {
             DurableFiles.delete(path);
         } finally {
             lock.unlock();

@@ -96,7 +96,8 @@ final class ImportFolders {
             if (folders.isEmpty()) {
                 var _ = environment.threads().start("imports", this::endIdle);
             }
-            var created = new ImportFolder(root.resolve("import-" + ids.body()), clock, isValid);
+            var created =
+                    new ImportFolder(root.resolve("import-" + ids.body()), token, clock, isValid);
             folders.put(key, created);
             return created;
         } finally {

@@ -33,6 +33,7 @@ import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ZipArchive;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -44,7 +45,6 @@ import dev.hedgerow.schema.Schemas;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -380,7 +380,7 @@ public final class ImportResource {
     /** Writes the rows of a graph to a file. Returns its schema. */
     private Schema export(Principal principal, String graph, String branch, Path file) {
         try (var writer =
-                new RowWriter(new BufferedOutputStream(Files.newOutputStream(file)), "export")) {
+                new RowWriter(new BufferedOutputStream(DiskClaim.create(file)), "export")) {
             // The import changes the head, whatever is released.
             var head = core.rows().pin(principal, graph, new ViewAddress.Head(branch), false);
             core.rows().export(principal, graph, head, writer);

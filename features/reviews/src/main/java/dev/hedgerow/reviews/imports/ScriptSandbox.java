@@ -19,6 +19,8 @@ import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.DiskBudget;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -29,7 +31,6 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,6 +100,7 @@ final class ScriptSandbox implements Access {
         return account.offCpu(() ->
                 ResourceAccount.UNLIMITED.bind(() -> {
                     try (Database database = Database.open(data, options)) {
+                        DiskBudget.of(data).chargeToBoundClaim();
                         var sandbox =
                                 new ScriptSandbox(
                                         database.engine(),
@@ -157,7 +159,7 @@ final class ScriptSandbox implements Access {
         try (GraphView view = graph.view(ViewAddress.MAIN);
                 var writer =
                         new RowWriter(
-                                new BufferedOutputStream(Files.newOutputStream(file)),
+                                new BufferedOutputStream(DiskClaim.create(file)),
                                 "the rows of the script")) {
             var _ = view.export(writer);
             Map<String, Long> all =

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.column;
 
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -71,6 +72,7 @@ public final class MappedTables {
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.DELETE_ON_CLOSE)) {
+            DiskClaim.addToBound(bytes);
             // with a sparse file, a full disk would be a SIGBUS instead of an exception
             var zeros = ByteBuffer.allocate(ZEROS);
             while (file.position() < bytes) {

@@ -22,6 +22,7 @@ import dev.hedgerow.fleet.InstanceSpec;
 import dev.hedgerow.fleet.VolumeClaim;
 import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.graph.DeletedGraphs;
+import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HeapBudget;
@@ -66,6 +67,7 @@ public final class Node implements AutoCloseable {
     private final CellClient cellClient;
     private final Cells cells;
     private final CellHeartbeat cellHeartbeat;
+    private final DiskBudget disk;
     private volatile boolean hasStarted;
 
     private Node(
@@ -73,6 +75,7 @@ public final class Node implements AutoCloseable {
             String address,
             boolean isManaged,
             Environment environment) {
+        disk = Identity.openBudget(configuration.data());
         cluster = ClusterStart.member(configuration, environment);
         store = new StartupStore(store(configuration, environment));
         Identity identity = identity(configuration.data(), store, environment);
@@ -363,5 +366,6 @@ public final class Node implements AutoCloseable {
         cellClient.close();
         models.close();
         database.close();
+        disk.close();
     }
 }

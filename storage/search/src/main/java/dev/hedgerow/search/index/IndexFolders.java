@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -29,6 +30,9 @@ record IndexFolders(Path root, Clock clock) {
 
     /** Changes with the content of segments. Analyzers can also change with Lucene. */
     private static final int FORMAT = 1;
+
+    /** Lucene writes this file last, at the only commit of a segment. */
+    private static final String COMMIT = "segments_1";
 
     /**
      * Old commits and other branches can have an index that a head has dropped, so only time tells.
@@ -82,6 +86,28 @@ record IndexFolders(Path root, Clock clock) {
             }
         }
         return segments;
+    }
+
+    /** The folders of all indexes, the least recently used first. */
+    List<Path> all() {
+        record Used(Path folder, long at) {}
+        return list(root).stream()
+                .flatMap(graph -> list(graph).stream())
+                .map(index -> new Used(index, index.toFile().lastModified()))
+                .sorted(Comparator.comparingLong(Used::at))
+                .map(Used::folder)
+                .toList();
+    }
+
+    /** Deletes the segments that an earlier process has not committed. */
+    void deleteUnfinished() {
+        for (Path index : all()) {
+            for (Path segment : list(index)) {
+                if (Files.notExists(segment.resolve(COMMIT))) {
+                    var _ = delete(segment);
+                }
+            }
+        }
     }
 
     /** Records that an index is in use. */

@@ -2,6 +2,8 @@ package dev.hedgerow.search.index;
 
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.DiskBudget;
+import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -85,6 +88,36 @@ public final class Indexes {
         this.clock = clock;
         jobs = new Jobs(clock, workers);
         folders = settings.folder().map(root -> new IndexFolders(root, clock)).orElse(null);
+        IndexFolders files = folders;
+        if (files != null) {
+            files.deleteUnfinished();
+            DiskBudget.of(files.root())
+                    .add((alsoUsed, isEnough) -> shrink(files, alsoUsed, isEnough));
+        }
+    }
+
+    /**
+     * An index that is being built stays. Running searches keep their mapped files until they end.
+     */
+    private void shrink(IndexFolders files, boolean alsoUsed, BooleanSupplier isEnough) {
+        for (Path folder : isEnough.getAsBoolean() ? List.<Path>of() : files.all()) {
+            if (isEnough.getAsBoolean()) {
+                return;
+            }
+            Predicate<Key> isThis =
+                    key ->
+                            folder.startsWith(files.root().resolve(key.graph()))
+                                    && files.of(key).equals(folder);
+            var _ =
+                    locked(() -> {
+                        if (jobs.isRunning(isThis)
+                                || (!alsoUsed && open.keySet().stream().anyMatch(isThis))) {
+                            return false;
+                        }
+                        close(isThis);
+                        return IndexFolders.delete(folder);
+                    });
+        }
     }
 
     /**
@@ -292,7 +325,11 @@ public final class Indexes {
         long buffer = plan.weight() + plan.weight() / 4;
         account.reserve(buffer);
         Path folder = null;
-        try {
+        try (var claim = files == null ? null : DiskClaim.shared(files.root())) {
+            if (claim != null) {
+                // Lucene copies the files of a segment into its compound file
+                claim.add(2 * buffer);
+            }
             folder = files == null ? null : files.create(key);
             Segment segment =
                     SegmentWriter.write(

@@ -4,13 +4,19 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.RunStorage;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.SpillFile;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.function.Consumer;
 
 /** Stores each run in a temporary file. */
-public record RunFiles(Path folder) implements RunStorage {
+public record RunFiles(Path folder, String account) implements RunStorage {
+    /** Charges the running request, also for the runs that other threads write. */
+    public RunFiles(Path folder) {
+        this(folder, ResourceAccount.current().owner());
+    }
+
     @Override
     public SortedRun write(SortBuffer sorted) {
         return write(file -> file.add(sorted));
@@ -22,7 +28,7 @@ public record RunFiles(Path folder) implements RunStorage {
     }
 
     private SortedRun write(Consumer<SpillFile> records) {
-        var file = new SpillFile(folder);
+        var file = new SpillFile(folder, account);
         try {
             records.accept(file);
             return new FileRun(file, file.read(file.endSection()));

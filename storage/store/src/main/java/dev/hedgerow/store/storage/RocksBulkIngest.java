@@ -38,13 +38,11 @@ final class RocksBulkIngest implements BulkIngest {
 
     @Override
     public SortedRun write(SortBuffer sorted) {
-        storage.checkRoom();
         return runs.write(sorted);
     }
 
     @Override
     public SortedRun write(Iterator<KeyedBytes> sorted) {
-        storage.checkRoom();
         return runs.write(sorted);
     }
 

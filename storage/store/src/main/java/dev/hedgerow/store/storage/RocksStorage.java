@@ -61,9 +61,6 @@ public final class RocksStorage implements Storage {
     /** The number of full write buffers at a time. The block cache shrinks by their size. */
     private static final int BUFFERS = 2;
 
-    /** The free space that is reserved to flush acknowledged writes from the write buffers. */
-    private static final long ROOM_BYTES_MIN = 64L << 20;
-
     /** So many steps of a cursor cost about as much as a new one. */
     private static final int SHORT_STEPS = 32;
 
@@ -85,6 +82,7 @@ public final class RocksStorage implements Storage {
     private final Path folder;
     private final Path staged;
     private final FileStore files;
+    private final DiskBudget budget;
     private volatile BooleanSupplier usesReserve = () -> false;
     private final NativeAccessGuard nativeAccessGuard = new NativeAccessGuard();
 
@@ -99,6 +97,7 @@ public final class RocksStorage implements Storage {
      */
     public RocksStorage(Path folder, long memoryBytes, Durability durability) {
         this.folder = folder;
+        budget = DiskBudget.of(folder);
         writing =
                 durability == Durability.OWN_LOG
                         ? new WriteOptions().setSync(true)
@@ -291,8 +290,12 @@ public final class RocksStorage implements Storage {
     }
 
     private boolean hasReserve() {
+        return budget.admitsStore(this::free);
+    }
+
+    private long free() {
         try {
-            return files.getUsableSpace() >= ROOM_BYTES_MIN;
+            return files.getUsableSpace();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e, Failure.INPUT_OUTPUT, "The free space of the disk is unknown");
