@@ -43,6 +43,11 @@ public final class FolderLock implements AutoCloseable {
      *     lock; INPUT_OUTPUT if the folder cannot be used
      */
     public static FolderLock take(Path folder) {
+        return take(folder, FILE);
+    }
+
+    /** The same with another name of the file. A folder always has the same one. */
+    public static FolderLock take(Path folder, String file) {
         try {
             Files.createDirectories(folder);
             Path real = folder.toRealPath();
@@ -50,7 +55,7 @@ public final class FolderLock implements AutoCloseable {
                 throw inUse(folder);
             }
             try {
-                return new FolderLock(real, locked(folder));
+                return new FolderLock(real, locked(folder, file));
             } catch (IOException | RuntimeException e) {
                 HELD.remove(real);
                 throw e;
@@ -63,10 +68,10 @@ public final class FolderLock implements AutoCloseable {
         }
     }
 
-    private static FileChannel locked(Path folder) throws IOException {
+    private static FileChannel locked(Path folder, String file) throws IOException {
         var channel =
                 FileChannel.open(
-                        folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                        folder.resolve(file), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (tryLock(channel) == null) {
             channel.close();
             throw inUse(folder);

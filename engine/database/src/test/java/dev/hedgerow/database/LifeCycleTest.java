@@ -21,12 +21,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +99,22 @@ final class LifeCycleTest {
         }
         try (Database db = Database.open(folder.resolve("data"))) {
             assertThat(db.graphs()).containsExactly("shop");
+        }
+    }
+
+    @Test
+    void noTwoFilesDifferOnlyByCase() throws IOException {
+        Path data = folder.resolve("data");
+        Database.open(data).close();
+        // the lock of an earlier build
+        Files.write(data.resolve("store/lock"), new byte[0]);
+        try (Database db = Database.open(data)) {
+            db.createGraph("shop").run("CREATE (:Order)");
+        }
+
+        try (Stream<Path> files = Files.walk(data)) {
+            assertThat(files.map(each -> each.toString().toLowerCase(Locale.ROOT)))
+                    .doesNotHaveDuplicates();
         }
     }
 

@@ -109,7 +109,7 @@ public final class ZipArchive {
                 if (name.isEmpty() || LEFT_OUT.matcher(path).matches()) {
                     copy(zip, OutputStream.nullOutputStream());
                 } else {
-                    files.add(write(zip, folder.resolve(name), files.size()));
+                    files.add(write(zip, folder.resolve(name), files));
                 }
             }
         }
@@ -120,15 +120,18 @@ public final class ZipArchive {
         return files.stream().sorted().toList();
     }
 
-    private Path write(InputStream content, Path file, int before) throws IOException {
+    private Path write(InputStream content, Path file, List<Path> before) throws IOException {
         String name = String.valueOf(file.getFileName());
-        if (before == FILES_MAX || name.length() > NAME_MAX) {
+        if (before.size() == FILES_MAX || name.length() > NAME_MAX) {
             throw refused(
                     Failure.LIMIT_EXCEEDED,
                     "an import has at most %d files, with names of at most %d characters"
                             .formatted(FILES_MAX, NAME_MAX));
         }
-        if (Files.exists(file)) {
+        if (Files.exists(file)
+                || before.stream()
+                        .anyMatch(other ->
+                                name.equalsIgnoreCase(String.valueOf(other.getFileName())))) {
             throw refused(Failure.ROWS_INVALID, "it has two files with the name " + name);
         }
         try (OutputStream out = DiskClaim.create(file, StandardOpenOption.CREATE_NEW)) {

@@ -41,6 +41,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The files of one import and its last proposal. One request at a time uses them.
@@ -174,6 +175,8 @@ final class ImportFolder implements AutoCloseable {
         origin.ifPresent(each -> checkOrigin(name, each));
         return change(() -> {
             requireRoom(files.containsKey(name) ? 0 : 1);
+            requireDistinctCase(
+                    name, Stream.concat(files.keySet().stream(), received.keySet().stream()));
             remove(name);
             loaded = Optional.empty();
             long others = files.values().stream().mapToLong(Long::longValue).sum();
@@ -243,6 +246,18 @@ final class ImportFolder implements AutoCloseable {
         }
     }
 
+    /** Where case is ignored, as on macOS, the second file would replace the first. */
+    private static void requireDistinctCase(String name, Stream<String> others) {
+        others.filter(other -> other.equalsIgnoreCase(name) && !other.equals(name))
+                .findFirst()
+                .ifPresent(other -> {
+                    throw HedgerowException.of(
+                            Failure.INVALID_REQUEST,
+                            "The names of the files %s and %s differ only by case: rename one"
+                                    .formatted(other, name));
+                });
+    }
+
     /** Removes a file, or those of an archive. */
     private void remove(String name) {
         received.remove(name);
@@ -262,6 +277,7 @@ final class ImportFolder implements AutoCloseable {
             List<Path> unpacked = ZipArchive.unpack(archive, folder, room, this::checkOpen);
             requireRoom(unpacked.size());
             for (Path each : unpacked) {
+                requireDistinctCase(String.valueOf(each.getFileName()), files.keySet().stream());
                 if (files.containsKey(String.valueOf(each.getFileName()))) {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,

@@ -3,6 +3,8 @@ package dev.hedgerow.reviews.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.kernel.DiskBudget;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,5 +99,44 @@ class ImportFoldersTest {
                     .hasMessageContaining("try again later");
             assertThat(folders.open("third", "0", () -> true)).isNotNull();
         });
+    }
+
+    @Test
+    void importsShareTheDiskAndReturnItAtTheirEnd() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var free = new AtomicLong(DiskBudget.FLOOR + (4 << 20));
+            try (var _ = DiskBudget.open(root, free::get)) {
+                var folders = new ImportFolders(root, world.outside());
+                ImportFolder second = folders.open("t/b", "second", () -> true);
+                var content = new byte[2 << 20];
+                folders.open("t/a", "first", () -> true)
+                        .receive("a.csv", Optional.empty(), new ByteArrayInputStream(content));
+                free.addAndGet(-content.length);
+
+                assertThatThrownBy(() ->
+                                second.receive(
+                                        "a.csv",
+                                        Optional.empty(),
+                                        new ByteArrayInputStream(content)))
+                        .hasMessageContaining("temporary files of the node");
+                folders.end("t/a", "first");
+                free.addAndGet(content.length);
+                second.receive("a.csv", Optional.empty(), new ByteArrayInputStream(content));
+                folders.end("t/b", "second");
+            }
+        });
+    }
+
+    @Test
+    void namesThatDifferOnlyByCaseAreRefused() {
+        try (var files =
+                new ImportFolder(
+                        root.resolve("import"), "t/a", Environment.system().clock(), () -> true)) {
+            files.receive("a.csv", Optional.empty(), rows());
+
+            assertThatThrownBy(() -> files.receive("A.csv", Optional.empty(), rows()))
+                    .hasMessageContaining("only by case");
+        }
     }
 }

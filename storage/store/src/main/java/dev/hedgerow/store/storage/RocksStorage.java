@@ -5,6 +5,8 @@ import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Durability;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.DiskBudget;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
@@ -57,6 +59,12 @@ import org.rocksdb.WriteOptions;
 public final class RocksStorage implements Storage {
     /** The name of a file that marks a folder in which a store was opened. */
     public static final String MARK = "FORMAT";
+
+    /**
+     * Where case is ignored, as on macOS, {@code lock} would be the same file as RocksDB's {@code
+     * LOCK}.
+     */
+    private static final String LOCK = "hedgerow.lock";
 
     /** The number of full write buffers at a time. The block cache shrinks by their size. */
     private static final int BUFFERS = 2;
@@ -122,8 +130,12 @@ public final class RocksStorage implements Storage {
                         .setMaxTotalWalSize(BUFFERS * buffer);
         FolderLock taken = null;
         try {
-            taken = FolderLock.take(folder);
+            taken = FolderLock.take(folder, LOCK);
             lock = taken;
+            if (DurableFiles.names(folder).containsAll(List.of("lock", "LOCK"))) {
+                // an earlier build has left it
+                Files.delete(folder.resolve("lock"));
+            }
             files = Files.getFileStore(folder);
             staged = folder.resolve("staged");
             RocksBulkIngest.delete(staged);
