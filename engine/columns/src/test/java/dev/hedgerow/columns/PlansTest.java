@@ -316,4 +316,32 @@ class PlansTest {
         }
         assertThat(cpus.started()).isPositive();
     }
+
+    private List<Long> estimates(String query) {
+        return rows("EXPLAIN " + query).stream()
+                .map(step -> step.get(2))
+                .filter(Long.class::isInstance)
+                .map(Long.class::cast)
+                .toList();
+    }
+
+    @Test
+    void nodeOfAnEarlierClauseKeepsItsLabelInEstimates() {
+        String query =
+                "MATCH (m:Member)-[:LIVES_IN]->(t:Town) WITH DISTINCT m, t MATCH (m%s)-[:FOLLOWS]->(o)-[:LIVES_IN]->(t%s) RETURN m, o";
+
+        assertThat(estimates(query.formatted("", "")))
+                .containsAll(estimates(query.formatted(":Member", ":Town")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "MATCH (m:Member {id: 7})-[:LIVES_IN]->(t) WITH DISTINCT m, t MATCH (m)-[:FOLLOWS]->(o)-[:LIVES_IN]->(t) RETURN o",
+                "MATCH (m:Member {id: 7})-[:FOLLOWS]->(o {phone: 3})-[:FOLLOWS]->(m) RETURN o",
+                "MATCH (m:Member {id: 7}) WHERE m.mail CONTAINS 'x' RETURN m"
+            })
+    void noEstimateFallsToZero(String query) {
+        assertThat(estimates(query)).isNotEmpty().doesNotContain(0L);
+    }
 }

@@ -3,6 +3,8 @@ package dev.hedgerow.cypher.execution;
 import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.value.Budget;
@@ -90,6 +92,19 @@ public final class CountedWriter implements GraphWriter {
     /** Whether this run has deleted the node. */
     public boolean isDeleted(long node) {
         return deletedNodes.contains(node);
+    }
+
+    /** Whether this run has deleted a value that is a node or relationship. */
+    public boolean hasDeleted(Object entity) {
+        return switch (entity) {
+            case NodeValue node ->
+                    !deletedNodes.isEmpty() && !node.isVirtual() && isDeleted(node.number());
+            case RelationshipValue relationship ->
+                    !deletedRelationships.isEmpty()
+                            && !relationship.isVirtual()
+                            && deletedRelationships.contains(relationship.number());
+            default -> false;
+        };
     }
 
     private long createdNode(long node, Set<String> labels, Map<String, Object> properties) {

@@ -15,7 +15,6 @@ import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.PropertyAccess;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
-import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Pattern.Length;
 import dev.hedgerow.cypher.operator.EntityScan;
 import dev.hedgerow.cypher.operator.RangeKind;
@@ -27,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +48,12 @@ final class Cardinalities {
 
     private final QueryGraph graph;
     private final Statistics statistics;
+    private final Function<String, @Nullable NodeSet> known;
     private final Map<List<Object>, Double> degrees = new HashMap<>();
 
-    Cardinalities(QueryGraph graph, Statistics statistics) {
+    Cardinalities(
+            QueryGraph graph, Statistics statistics, Function<String, @Nullable NodeSet> known) {
+        this.known = known;
         this.graph = graph;
         this.statistics = statistics;
     }
@@ -64,8 +67,13 @@ final class Cardinalities {
         return graph.nodes().containsKey(variable) ? nodes(variable) : null;
     }
 
+    /**
+     * A pattern rarely repeats the labels of an earlier clause, but its node is still one of those.
+     */
     private NodeSet nodes(String variable) {
-        return statistics.nodes(graph.nodes().get(variable));
+        NodeSet labelled = statistics.nodes(graph.nodes().get(variable));
+        NodeSet earlier = known.apply(variable);
+        return earlier != null && earlier.size() < labelled.size() ? earlier : labelled;
     }
 
     private RelationshipSet relationships(Link link) {
@@ -103,7 +111,14 @@ final class Cardinalities {
         }
         double first = count(link, from, statistics.nodes(null)) / size(from);
         double further =
-                Math.max(0, degreeAfter(link, link.leaving(from), null, link, link.leaving(from)));
+                Math.max(
+                        0,
+                        degreeAfter(
+                                link,
+                                link.leaving(from),
+                                statistics.nodes(null),
+                                link,
+                                link.leaving(from)));
         double paths = length.min() == 0 ? 1 : 0;
         int least = Math.clamp(length.min(), 1, 2 * HOPS);
         for (int hops = least;
@@ -123,21 +138,17 @@ final class Cardinalities {
                 degreeAfter(
                         arriving,
                         arriving.leaving(node).reversed(),
-                        graph.nodes().get(node),
+                        nodes(node),
                         leaving,
                         leaving.leaving(node));
         return after < 0 ? 1 : after * size(node) / count(leaving, node, statistics.nodes(null));
     }
 
     private double degreeAfter(
-            Link arriving,
-            Direction arrival,
-            @Nullable LabelExpression at,
-            Link leaving,
-            Direction departure) {
+            Link arriving, Direction arrival, NodeSet nodes, Link leaving, Direction departure) {
         RelationshipSet first = relationships(arriving);
         RelationshipSet second = relationships(leaving);
-        NodeSet nodes = statistics.nodes(at);
+
         return degrees.computeIfAbsent(
                 List.of(first, arrival, nodes, second, departure),
                 _ -> statistics.degreeAfter(first, arrival, nodes, second, departure));

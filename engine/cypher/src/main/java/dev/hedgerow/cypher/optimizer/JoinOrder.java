@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.optimizer;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.EntitySet;
+import dev.hedgerow.cypher.GraphData.NodeSet;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,10 +67,11 @@ public final class JoinOrder {
     /** A plan that reads nothing of the input row, so that one hash table serves all rows. */
     private record Build(PartialPlan plan, List<Move.Estimated> moves, Set<String> variables) {}
 
-    private JoinOrder(QueryGraph graph, Statistics statistics) {
+    private JoinOrder(
+            QueryGraph graph, Statistics statistics, Function<String, @Nullable NodeSet> known) {
         this.graph = graph;
         this.budget = statistics.budget();
-        this.cardinalities = new Cardinalities(graph, statistics);
+        this.cardinalities = new Cardinalities(graph, statistics, known);
         this.accessPaths = new AccessPaths(graph, statistics, cardinalities);
         this.needs =
                 graph.links().stream()
@@ -85,11 +88,21 @@ public final class JoinOrder {
      * Finds the cheapest plan.
      *
      * @param rows estimated rows of the input
+     * @param known the nodes that a variable of an earlier clause can have, or null
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if conditions of paths wait for
      *     each other
      */
-    public static Plan of(QueryGraph graph, Statistics statistics, Demand demand, double rows) {
-        return new JoinOrder(graph, statistics).plan(demand, rows);
+    public static Plan of(
+            QueryGraph graph,
+            Statistics statistics,
+            Demand demand,
+            double rows,
+            Function<String, @Nullable NodeSet> known) {
+        return new JoinOrder(graph, statistics, known).plan(demand, rows);
+    }
+
+    static Plan of(QueryGraph graph, Statistics statistics, Demand demand, double rows) {
+        return of(graph, statistics, demand, rows, _ -> null);
     }
 
     private Plan plan(Demand demand, double rows) {

@@ -22,7 +22,8 @@ record PartialPlan(
     private static final double LIMIT = 1e100;
 
     PartialPlan {
-        rows = Math.clamp(rows, 1e-3, LIMIT);
+        // as PostgreSQL's clamp_row_est: after a fraction of a row, any further move seems free
+        rows = Math.clamp(rows, 1, LIMIT);
         cost = Math.min(cost, LIMIT);
     }
 

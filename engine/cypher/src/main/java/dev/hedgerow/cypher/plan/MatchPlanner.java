@@ -126,7 +126,13 @@ final class MatchPlanner {
             @Nullable List<Slot> deferred) {
         double input = context.rows();
         var graph = new QueryGraph(clauses, scope::contains, context.statistics().budget());
-        JoinOrder.Plan order = JoinOrder.of(graph, context.statistics(), demand, input);
+        JoinOrder.Plan order =
+                JoinOrder.of(
+                        graph,
+                        context.statistics(),
+                        demand,
+                        input,
+                        name -> scope.contains(name) ? context.candidates(scope.slot(name)) : null);
         var bindings = new Bindings(context, expressions, graph, graph.conjuncts(), scope);
         var planner = new MatchPlanner(context, expressions, paths, bindings);
         boolean movesComplete =

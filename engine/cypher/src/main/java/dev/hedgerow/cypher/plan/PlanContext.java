@@ -55,11 +55,15 @@ final class PlanContext {
         rows = estimated;
     }
 
-    /** Adds a step with its estimated rows, which are the input of what is planned next. */
+    /**
+     * Adds a step with its estimated rows, which are the input of what is planned next. Only an
+     * exact 0, as that of {@code LIMIT 0}, stays below one row, because all later steps would seem
+     * free.
+     */
     void add(List<Step> steps, Step step, double estimated) {
         steps.add(step);
-        estimates.put(step, estimated);
-        rows = estimated;
+        rows = estimated == 0 ? 0 : Math.max(1, estimated);
+        estimates.put(step, rows);
     }
 
     /** The estimated rows of a step; null if they are those of its input. */

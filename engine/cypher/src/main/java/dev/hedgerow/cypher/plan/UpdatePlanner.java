@@ -54,10 +54,13 @@ final class UpdatePlanner {
     }
 
     Scope create(List<Pattern> patterns, Scope outer) {
+        var reads = new EarlyReads(context, expressions, outer);
+        List<Pattern> rewritten = patterns.stream().map(reads::hoist).toList();
+        reads.step().ifPresent(steps::add);
         Scope scope = outer;
-        for (Pattern pattern : patterns) {
+        for (Pattern pattern : rewritten) {
             Scope created = declare(pattern, scope);
-            steps.add(new Create(creation(pattern, scope, created)));
+            steps.add(new Create(creation(pattern, scope, reads.added(created))));
             scope = path(pattern, created);
         }
         return scope;

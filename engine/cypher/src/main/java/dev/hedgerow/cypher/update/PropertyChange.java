@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 
 /** A change of properties or labels of one entity, from {@code SET} or {@code REMOVE}. */
 public sealed interface PropertyChange {
-    /** The entity that changes; nothing happens when it is null. */
+    /**
+     * The entity that changes; as in Neo4j, nothing happens when it is null, or the statement has
+     * deleted it.
+     */
     CompiledExpression target();
 
     /** Everything that the change reads. */
@@ -48,7 +51,7 @@ public sealed interface PropertyChange {
     /** Changes the entity of a row. */
     default void apply(Execution execution, Batch batch, int row) {
         Object entity = target().evaluator().value(execution, batch, row);
-        if (entity == null) {
+        if (entity == null || execution.writer().hasDeleted(entity)) {
             return;
         }
         switch (this) {
