@@ -5,6 +5,8 @@ import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Durability;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.DiskBudget;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
@@ -58,11 +60,14 @@ public final class RocksStorage implements Storage {
     /** The name of a file that marks a folder in which a store was opened. */
     public static final String MARK = "FORMAT";
 
+    /**
+     * Where case is ignored, as on macOS, {@code lock} would be the same file as RocksDB's {@code
+     * LOCK}.
+     */
+    private static final String LOCK = "hedgerow.lock";
+
     /** The number of full write buffers at a time. The block cache shrinks by their size. */
     private static final int BUFFERS = 2;
-
-    /** The free space that is reserved to flush acknowledged writes from the write buffers. */
-    private static final long ROOM_BYTES_MIN = 64L << 20;
 
     /** So many steps of a cursor cost about as much as a new one. */
     private static final int SHORT_STEPS = 32;
@@ -85,6 +90,7 @@ public final class RocksStorage implements Storage {
     private final Path folder;
     private final Path staged;
     private final FileStore files;
+    private final DiskBudget budget;
     private volatile BooleanSupplier usesReserve = () -> false;
     private final NativeAccessGuard nativeAccessGuard = new NativeAccessGuard();
 
@@ -99,6 +105,7 @@ public final class RocksStorage implements Storage {
      */
     public RocksStorage(Path folder, long memoryBytes, Durability durability) {
         this.folder = folder;
+        budget = DiskBudget.of(folder);
         writing =
                 durability == Durability.OWN_LOG
                         ? new WriteOptions().setSync(true)
@@ -123,8 +130,12 @@ public final class RocksStorage implements Storage {
                         .setMaxTotalWalSize(BUFFERS * buffer);
         FolderLock taken = null;
         try {
-            taken = FolderLock.take(folder);
+            taken = FolderLock.take(folder, LOCK);
             lock = taken;
+            if (DurableFiles.names(folder).containsAll(List.of("lock", "LOCK"))) {
+                // an earlier build has left it
+                Files.delete(folder.resolve("lock"));
+            }
             files = Files.getFileStore(folder);
             staged = folder.resolve("staged");
             RocksBulkIngest.delete(staged);
@@ -291,8 +302,12 @@ public final class RocksStorage implements Storage {
     }
 
     private boolean hasReserve() {
+        return budget.admitsStore(this::free);
+    }
+
+    private long free() {
         try {
-            return files.getUsableSpace() >= ROOM_BYTES_MIN;
+            return files.getUsableSpace();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e, Failure.INPUT_OUTPUT, "The free space of the disk is unknown");
