@@ -82,7 +82,7 @@ def test_review_is_decided_merged_and_undone(shop: hedgerow.Graph) -> None:
 
 def test_rule_merges_a_small_review_and_a_person_a_part(shop: hedgerow.Graph) -> None:
     shop.protect()
-    shop.rules.merge(rows=1)
+    shop.rules.merge(rows=1, updates={"Customer": "visits"})
     shop.rules.caption("Customer", "id_")
     rules = shop.rules.lifetime("small", delete_on_merge=True)
     shop.create_branch("small")
@@ -98,6 +98,7 @@ def test_rule_merges_a_small_review_and_a_person_a_part(shop: hedgerow.Graph) ->
     shop.reviews.merge(review, if_from=rest)
 
     assert rules.merges["main"].rows_per_hour == 100
+    assert rules.merges["main"].updates == {"Customer": ("visits",)}
     assert review.not_automatic
     assert f'{unwanted}  + Customer "b"' in repr(groups)
     assert shop.reviews.get(review).left_out[0].reason == "No"

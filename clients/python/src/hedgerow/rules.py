@@ -49,6 +49,11 @@ def lifetime_json(ttl: timedelta | None, delete_on_merge: bool) -> dict[str, Any
     return {"ttlSeconds": seconds, "deleteOnMerge": delete_on_merge or None}
 
 
+def _names(names: Sequence[str] | None) -> list[str] | None:
+    """A string is one name, and not a sequence of letters."""
+    return None if names is None else [names] if isinstance(names, str) else list(names)
+
+
 class Rules:
     """The rules of one graph: :attr:`Graph.rules`. Changes need the right to administer."""
 
@@ -83,9 +88,9 @@ class Rules:
             "deletions": deletions,
             "rowsPerHour": rows_per_hour,
             "deletionsPerHour": deletions_per_hour,
-            "labels": None if labels is None else list(labels),
-            "updates": updates and {label: list(names) for label, names in updates.items()},
-            "attach": None if attach is None else list(attach),
+            "labels": _names(labels),
+            "updates": updates and {label: _names(names) for label, names in updates.items()},
+            "attach": _names(attach),
         }
         given = {name: value for name, value in limits.items() if value is not None}
         return self._change("merges", branch, given or None)

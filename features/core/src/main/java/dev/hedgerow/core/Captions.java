@@ -51,7 +51,7 @@ public final class Captions {
     private final Set<NodeKey> ends = new HashSet<>();
     private final Set<NodeKey> ambiguous = new HashSet<>();
 
-    /** The properties that have given captions, and the nodes that they name. */
+    /** The properties that have given captions or are unique, and the nodes that they name. */
     private final Set<String> naming = new TreeSet<>();
 
     private final Set<NodeKey> named = new HashSet<>();
@@ -245,6 +245,10 @@ public final class Captions {
         // a key would only repeat a caption that is the key
         if (property.isPresent() && !text.equals(key(key))) {
             naming.add(property.get());
+            // Its caption can be what identifies another node.
+            node.unique().stream()
+                    .filter(name -> node.properties().get(name) instanceof String)
+                    .forEach(naming::add);
             named.add(key);
         }
         return Excerpts.cut(text, LENGTH_MAX);

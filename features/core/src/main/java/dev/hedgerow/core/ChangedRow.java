@@ -41,8 +41,21 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                 OpenRow row = OpenRow.of(values);
                 return new State(
                         row.labels(),
-                        OpenRow.incarnated(row.identity(), "").stream()
-                                .map(part -> part.startsWith(".") ? part.substring(1) : part)
+                        Stream.concat(
+                                        OpenRow.incarnated(row.identity(), "").stream()
+                                                .map(part ->
+                                                        part.startsWith(".")
+                                                                ? part.substring(1)
+                                                                : part),
+                                        // A writer can choose the identity, but not the
+                                        // constraints.
+                                        OpenRow.constraints(type).stream()
+                                                .filter(rule ->
+                                                        rule.kind().isUnique()
+                                                                && row.labels()
+                                                                        .contains(rule.label()))
+                                                .flatMap(rule -> rule.properties().stream()))
+                                .distinct()
                                 .toList(),
                         row.properties());
             }
@@ -141,13 +154,10 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
     public boolean losesIdentity() {
         State old = before.orElseThrow();
         EntityType type = types().getFirst();
+        // The state lacks the parts of a typed row's composite constraints.
         Stream<String> unique =
                 isOpen()
-                        ? OpenRow.constraints(type).stream()
-                                .filter(rule ->
-                                        rule.kind().isUnique()
-                                                && old.labels().contains(rule.label()))
-                                .flatMap(rule -> rule.properties().stream())
+                        ? Stream.empty()
                         : type.shape().uniques().stream()
                                 .flatMap(each -> each.properties().stream())
                                 .map(number -> type.shape().property(number).name());

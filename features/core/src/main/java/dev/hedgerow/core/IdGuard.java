@@ -212,7 +212,7 @@ final class IdGuard {
     private HedgerowException relationshipRefusal(SourceLocation place) {
         return HedgerowException.of(
                 Failure.FORBIDDEN,
-                "%s: %s@%s has no relationship with these ends, type and id, and only an administrator can choose the id of a new one: leave the id out, or load the export into a new graph"
+                "%s: %s@%s has no relationship with these ends, type and id, and only an administrator can choose the id of a new one: leave the id out, or bring a deleted one back with 'hedgerow revert'"
                         .formatted(place, graph.entry().name(), branch));
     }
 

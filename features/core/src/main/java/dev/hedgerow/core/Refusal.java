@@ -38,7 +38,11 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                     "needs",
                     word);
         }
-        Grant grant = token.get();
+        return ofToken(principal, token.get());
+}
+
+private HedgerowException ofToken(Principal principal, Grant grant) {
+String word = ResponseFormats.word(needed);
         String begin = "The token of %s may not %s: ".formatted(principal.actor(), what);
         if (!grant.has(needed)
                 && !grant.hasAllBranches()

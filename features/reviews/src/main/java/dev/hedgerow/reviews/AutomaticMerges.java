@@ -197,9 +197,8 @@ public final class AutomaticMerges {
                 "The branch has got another commit: open it again");
         // the target would count them as merged, also if this branch has undone them
         MergeRequest merge = review.merge(Map.of());
-        require(
-                graph.thirdBranches(merge, _ -> false).isEmpty(),
-                "It brings commits of another branch");
+        List<String> others = ForeignCommits.branches(graph, merge);
+require(others.isEmpty(), "It brings commits of another branch: %s", others.isEmpty() ? "" : others.getFirst());
         require(effect.conflicts() == 0, "It has conflicts");
         require(effect.violations().isEmpty(), "It breaks a constraint");
         require(effect.schema().isEmpty(), "It changes the schema");

@@ -7,6 +7,7 @@ import dev.hedgerow.core.RestrictedTokens;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
@@ -28,32 +29,69 @@ import java.util.function.Consumer;
  */
 record ForeignCommits(Core core) {
 
-    /** The other branches whose commits a review brings. Those with a holder block it. */
-    static List<Branch.Third> of(Graph graph, MergeRequest merge) {
-        Branch from = graph.branch(merge.from());
-        boolean isExempt =
-                from.rules().isProtected()
-                        || from.owner().equals(graph.branch(merge.into()).owner());
-        return graph.thirdBranches(merge, each -> !isExempt && !each.owner().equals(from.owner()));
+    /** The other branches whose commits a merge brings. */
+    static List<String> branches(Graph graph, MergeRequest merge) {
+        return graph.thirdBranches(merge, _ -> false).stream()
+                .map(each -> each.branch().name())
+                .distinct()
+                .toList();
     }
 
-    /** Why these branches block a merge, and what its author can do; empty if they do not. */
-    static Optional<String> obstacle(MergeRequest merge, List<Branch.Third> brought) {
-        return brought.stream()
-                .flatMap(each ->
-                        each
-                                .holder()
-                                .map(holder ->
-                                        "%s brings commits of %s (by %s) that %s lacks. Merge %s into %s first, or cherry-pick the wanted commits onto a new branch"
-                                                .formatted(
-                                                        merge.from(),
-                                                        each.branch().name(),
-                                                        each.branch().owner(),
-                                                        merge.into(),
-                                                        holder,
-                                                        merge.into()))
-                                .stream())
-                .findFirst();
+    /**
+     * Why the commits of others block a merge, and what its author can do; empty if they do not.
+     *
+     * @param isReview whether a person's branch is suspect too, and not only an agent's
+     */
+    static Optional<String> obstacle(Graph graph, MergeRequest merge, boolean isReview) {
+        Optional<Branch> found = graph.findBranch(merge.from());
+        if (found.isEmpty()) {
+            CommitTimestamp tagged = graph.tag(merge.from()).commit();
+            return ofOrigin(graph, graph.lineage(tagged).tip().name(), tagged, merge.into());
+        }
+        Branch from = found.get();
+        Branch into = graph.branch(merge.into());
+        boolean isOfAgent = from.rules().isPrivate();
+        if (from.rules().isProtected()) {
+            return Optional.empty();
+        }
+        // The user who has created main has not entrusted it to every agent of theirs.
+        boolean hasOneOwner =
+                from.owner().equals(into.owner()) && (!isOfAgent || into.rules().isPrivate());
+        if ((isReview || isOfAgent) && !hasOneOwner) {
+            return graph.thirdBranches(merge, each -> !each.owner().equals(from.owner())).stream()
+                    .filter(each -> each.holder().isPresent())
+                    .findFirst()
+                    .map(each -> advice(merge, each));
+        }
+        return from.parent().flatMap(parent -> ofOrigin(graph, parent, from.fork(), merge.into()));
+    }
+
+    /** A tag or a fork of an agent's branch brings whatever that branch would have brought. */
+    private static Optional<String> ofOrigin(
+            Graph graph, String origin, CommitTimestamp at, String into) {
+        return origin.equals(into)
+                        || origin.equals(Branch.MAIN)
+                        || graph.findBranch(origin)
+                                .filter(each -> !each.created().isAfter(at))
+                                .isEmpty()
+                ? Optional.empty()
+                : obstacle(
+                        graph,
+                        MergeRequest.of(origin, into, "")
+                                .part(Optional.of(MergeRequest.Part.upTo(at))),
+                        false);
+    }
+
+    private static String advice(MergeRequest merge, Branch.Third brought) {
+        String holder = brought.holder().orElseThrow();
+        return "%s brings commits of %s (by %s) that %s lacks. Merge %s into %s first, or cherry-pick the wanted commits onto a new branch"
+                .formatted(
+                        merge.from(),
+                        brought.branch().name(),
+                        brought.branch().owner(),
+                        merge.into(),
+                        holder,
+                        merge.into());
     }
 
     /**
@@ -65,7 +103,7 @@ record ForeignCommits(Core core) {
     Consumer<Transaction> ofReview(
             Principal principal, Graph graph, MergeRequest merge, String reason) {
         return tx ->
-                obstacle(merge, of(graph, merge))
+                obstacle(graph, merge, true)
                         .ifPresent(obstacle ->
                                 override(tx, principal, graph, merge, reason, obstacle));
     }
@@ -77,11 +115,10 @@ record ForeignCommits(Core core) {
             return _ -> {};
         }
         requireNoDisguise(principal, graph.branch(merge.into()), merge.from());
-        // The source is read in the transaction, because its name can have been given to another.
         return tx ->
-                graph.findBranch(tx.snapshot(), merge.from())
-                        .filter(from -> from.rules().isPrivate())
-                        .ifPresent(_ -> ofReview(principal, graph, merge, reason).accept(tx));
+                obstacle(graph, merge, false)
+                        .ifPresent(obstacle ->
+                                override(tx, principal, graph, merge, reason, obstacle));
     }
 
     /**

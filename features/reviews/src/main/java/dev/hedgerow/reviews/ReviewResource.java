@@ -121,7 +121,7 @@ public final class ReviewResource {
 
     /**
      * Asks for a merge. Two branches have at most one review that has not ended: a further request
-     * replaces its title, message and commit, and opens it again if it was returned.
+     * replaces its commit and the texts that it has, and opens it again if it was returned.
      *
      * @throws HedgerowException FORBIDDEN if the caller cannot write to {@code from}
      */
@@ -145,19 +145,16 @@ public final class ReviewResource {
                     "A branch cannot be merged into itself: %s".formatted(request.from()));
         }
         limit("message", request.message(), MESSAGE_MAX);
-        String title =
-                request.title()
-                        .filter(text -> !text.isBlank())
-                        .orElseGet(() -> StoredReview.title(request.message(), request.from()));
+        // Opening it again is how its author resubmits it, so a request without a text keeps the old one.
+Optional<StoredReview> known = findOpen(open, request.from(), request.into()).filter(each -> request.message().isEmpty() && each.author().equals(principal.actor()));
+String title = request.title().filter(text -> !text.isBlank()).or(() -> known.map(StoredReview::title)).orElseGet(() -> StoredReview.title(request.message(), request.from()));
         limit("title", title, StoredReview.TITLE_MAX);
         var asked =
                 new StoredReview(
                         PREFIX + ids.body(),
                         request.from(),
                         request.into(),
-                        title,
-                        request.message(),
-                        principal.actor(),
+                        title, known.map(StoredReview::message).orElse(request.message()), principal.actor(),
                         now(),
                         open.head(request.from()),
                         open.head(request.into()),
@@ -261,8 +258,8 @@ public final class ReviewResource {
                                 each,
                                 ReviewStore.digest(decisions, each.changes()),
                                 MergeRules.objection(principal, graph, review, each),
-                                merge,
-                                each.isRefused() ? List.of() : ForeignCommits.of(graph, merge)));
+                                graph,
+                                merge));
     }
 
     /** Finds a review, or fails with NOT_FOUND. */

@@ -4,7 +4,6 @@ import dev.hedgerow.api.Review;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.ValueTexts;
-import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
@@ -72,14 +71,13 @@ final class ReviewViews {
     /**
      * @param decisions the digest of the decisions that the effect includes
      * @param objection why the protection of the target branch does not let the caller merge
-     * @param brought the other branches whose commits the merge brings
      */
     static Review.Effect effect(
             Effect effect,
             String decisions,
             Optional<String> objection,
-            MergeRequest merge,
-            List<Branch.Third> brought) {
+            Graph graph,
+            MergeRequest merge) {
         return new Review.Effect(
                 effect.from().toString(),
                 effect.into().toString(),
@@ -99,12 +97,14 @@ final class ReviewViews {
                                         ValueTexts.visible(step.step().effect())))
                         .toList(),
                 effect.brokenQueries(),
-                brought.stream()
-                        .map(each -> each.branch().name())
-                        .distinct()
-                        .limit(BRANCHES_MAX)
-                        .toList(),
-                ForeignCommits.obstacle(merge, brought));
+                effect.isRefused()
+                        ? List.of()
+                        : ForeignCommits.branches(graph, merge).stream()
+                                .limit(BRANCHES_MAX)
+                                .toList(),
+                effect.isRefused()
+                        ? Optional.empty()
+                        : ForeignCommits.obstacle(graph, merge, true));
     }
 
     /**

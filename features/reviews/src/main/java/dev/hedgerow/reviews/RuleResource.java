@@ -1,5 +1,9 @@
 package dev.hedgerow.reviews;
 
+import java.util.TreeSet;
+import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.ChangeRulesRequest;
@@ -152,7 +156,7 @@ final class RuleResource {
                 tx,
                 graph.id(),
                 name(branch),
-                Optional.ofNullable(rule).map(each -> rule(each, principal)));
+                Optional.ofNullable(rule).map(each -> known(rule(each, principal), graph.schema(branch))));
     }
 
     private static String name(@Nullable String name) {
@@ -209,7 +213,23 @@ final class RuleResource {
                 new Amount(rows, deletions), perHour, labels, updates, attach, principal.actor());
     }
 
-    private static List<String> names(@Nullable List<String> names) {
+    /** In a typed graph, a name that the schema lacks is a mistake, and would allow nothing. */
+private static Rule known(Rule rule, Schema schema) {
+if (schema.isOpen()) { return rule; }
+var declared = new TreeSet<String>();
+Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream()).forEach(type -> {
+declared.add(type.declaredName());
+type.properties().forEach(each -> declared.add(type.declaredName() + "." + each.name()));
+});
+Stream.of(rule.labels().orElse(List.of()).stream(), rule.attach().stream(),
+rule.updates().entrySet().stream().flatMap(of -> of.getValue().stream().map(name -> of.getKey() + "." + name)))
+.flatMap(names -> names).filter(name -> !declared.contains(name)).findFirst().ifPresent(name -> {
+throw Call.invalid("The rule names %s, which the schema does not have%s".formatted(name, SpellingSuggester.word(name, List.copyOf(declared)).map(": did you mean `%s`?"::formatted).orElse("")));
+});
+return rule;
+}
+
+private static List<String> names(@Nullable List<String> names) {
         return names == null
                 ? List.of()
                 : names.stream().map(RuleResource::name).distinct().toList();

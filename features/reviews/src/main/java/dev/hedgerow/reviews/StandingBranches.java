@@ -15,11 +15,13 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.StoredReview.State;
 import dev.hedgerow.reviews.memory.MemoryReviews;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.HashMap;
@@ -101,21 +103,28 @@ final class StandingBranches implements MemoryReviews {
 
     /**
      * An entity of a memory is its name, so one that was forgotten and mentioned again is no other
-     * entity.
+     * entity. A writer can choose an id and an identity, so only equal names are joined.
      */
     private static Map<String, Resolution> joins(List<MergeConflict> conflicts) {
         return conflicts.stream()
                 .filter(each ->
                         each.kind() == MergeConflict.Kind.ID_COLLISION
-                                && each.row()
-                                        .filter(row -> row.labels().contains("Entity"))
-                                        .isPresent())
+                                && entity(each.ours()).isPresent()
+                                && entity(each.ours()).equals(entity(each.theirs())))
                 .collect(
                         Collectors.toMap(
                                 MergeConflict::id,
                                 each ->
                                         new Resolution.Decision(
                                                 each.digest(), new Resolution.Theirs())));
+    }
+
+    /** The name of the entity on one side of a conflict. */
+    private static Optional<Object> entity(MergeConflict.Side side) {
+        return side.value() instanceof Node node
+                        && OpenRow.of(node.values()).labels().contains("Entity")
+                ? Optional.ofNullable(OpenRow.of(node.values()).properties().get("name"))
+                : Optional.empty();
     }
 
     @Override

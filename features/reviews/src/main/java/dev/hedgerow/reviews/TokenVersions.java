@@ -199,13 +199,12 @@ record TokenVersions(
         if (!review.isStanding()
                 && !head.equals(review.commit())
                 && review.author().equals(principal.actor())) {
-            boolean keepsText = request.message().isEmpty();
+            
             var again =
                     new ReviewResource.OpenRequest(
                             request.from(),
                             request.into(),
-                            Optional.of(review.title()).filter(_ -> keepsText),
-                            keepsText ? review.message() : request.message());
+                            Optional.empty(), request.message());
             return new Result(
                     Optional.empty(),
                     Optional.of(reviews.ask(principal, id(), again, Optional.empty())));

@@ -96,22 +96,18 @@ public final class MergeCommands {
                                     reason));
             return session.answer(
                     writeResult,
-                    w ->
-                            session.print(
-                                    "Merged %s into %s of %s at %s: %s"
-                                            .formatted(
-                                                    from,
-                                                    into,
-                                                    w.graph(),
-                                                    w.commit(),
-                                                    rows(w.counts()))));
+                    w -> printMerged(from, into, w));
         } catch (ClientException e) {
             printConflicts(e);
             throw e;
         }
     }
 
-    /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
+    private void printMerged(String from, String into, WriteResult merge) {
+session.print("Merged %s into %s of %s at %s: %s".formatted(from, into, merge.graph(), merge.commit(), rows(merge.counts())));
+}
+
+/** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
     void printConflicts(ClientException refusal) {
         if (!session.json() && !refusal.conflicts().isEmpty()) {
             conflicts(refusal.conflicts()).print(session.terminal(), "  ");

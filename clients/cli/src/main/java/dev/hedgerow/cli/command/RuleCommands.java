@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.command;
 
+import picocli.CommandLine.Mixin;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.Rules;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -137,22 +138,11 @@ public final class RuleCommands implements PlainCommand.Group {
                             description =
                                     "A label or relationship type that may change; default: any")
                     @Nullable List<String> labels,
-            @Option(
-                            names = "--update",
-                            paramLabel = "LABEL.PROPERTY",
-                            description =
-                                    "A property of existing nodes or relationships that may change; default: none")
-                    @Nullable List<String> updates,
-            @Option(
-                            names = "--attach",
-                            paramLabel = "TYPE",
-                            description =
-                                    "A type of relationships that may end at existing nodes; default: none")
-                    @Nullable List<String> attach,
+            @Mixin ExistingRows existing,
             @Option(names = "--off", description = "Remove the rule") boolean off) {
         Optional<List<String>> allowed = Optional.ofNullable(labels);
-        var properties = Optional.ofNullable(updates).map(RuleCommands::byLabel);
-        Optional<List<String>> types = Optional.ofNullable(attach);
+        var properties = Optional.ofNullable(existing.updates).map(RuleCommands::byLabel);
+        Optional<List<String>> types = Optional.ofNullable(existing.attach);
         if (off
                 && Stream.of(deletions, rowsPerHour, deletionsPerHour, allowed, properties, types)
                         .anyMatch(Optional::isPresent)) {
@@ -174,7 +164,16 @@ public final class RuleCommands implements PlainCommand.Group {
                         entry(branch, rule, off, "--rows"), Optional.empty(), Optional.empty()));
     }
 
-    private static Map<String, List<String>> byLabel(List<String> updates) {
+    /** What a rule allows besides new nodes and the relationships among them. */
+static final class ExistingRows {
+@Option(names = "--update", paramLabel = "LABEL.PROPERTY", split = ",", description = "A property of existing nodes or relationships that may change; default: none")
+@Nullable List<String> updates;
+
+@Option(names = "--attach", paramLabel = "TYPE", split = ",", description = "A type of relationships that may end at existing nodes; default: none")
+@Nullable List<String> attach;
+}
+
+private static Map<String, List<String>> byLabel(List<String> updates) {
         var properties = new TreeMap<String, List<String>>();
         for (String each : updates) {
             String[] parts = each.split("\\.", 2);

@@ -127,6 +127,107 @@ final class AuthorityTest {
     }
 
     @Test
+    void tagOrForkOfAnAgentsBranchHidesNoCommitsOfOthers() {
+        branch(admin, "revoke", "main", "CREATE (:Revocation)");
+        branch(robin, "agent/a", "revoke", "MATCH (r) DELETE r", "CREATE (:Note)");
+        ok(post(admin, "/tags", Map.of("name", "tried", "at", "agent/a")));
+        branch(admin, "trial", "agent/a", "CREATE (:Note)");
+        branch(admin, "again", "trial");
+
+        for (String from : List.of("tried", "trial", "again")) {
+            assertThat(post(admin, "/merge", Map.of("from", from)).body())
+                    .contains("agent/a brings commits of revoke");
+        }
+        assertThat(merge(admin, review(admin, "trial", "main"), Map.of()).code())
+                .isEqualTo("wrong_state");
+        branch(robin, "agent/b", "main", "CREATE (:Note)");
+        ok(post(admin, "/merge", Map.of("from", branch(admin, "harmless", "agent/b"))));
+    }
+
+    @Test
+    void agentOfTheOwnerOfMainBringsNoCommitsOfOthers() {
+        String namesake = token("admin", "write", "agent/");
+        branch(wren, "agent/wren", "main", "CREATE (:Fact)");
+        branch(namesake, "agent/a", "agent/wren", "MATCH (f) DELETE f", "CREATE (:Note)");
+
+        assertThat(merge(admin, review(namesake, "agent/a", "main"), Map.of()).code())
+                .isEqualTo("wrong_state");
+    }
+
+    private Answer insert(String branch, Map<String, ?> node) {
+        return post(
+                robin,
+                "/mutate",
+                Map.of(
+                        "on",
+                        branch,
+                        "ops",
+                        List.of(Map.of("op", "insert", "type", "Node", "data", node))));
+    }
+
+    @Test
+    void nodeWithTheIdOfAPendingEntityDoesNotTakeItsPlaceInAMemory() {
+        ok(server.ask(admin, "PUT", graph + "/memory", null));
+        remember(wren, "Alice may open the vault.", "Alice");
+        String id =
+                ok(run(admin, "agent/wren", "MATCH (e:Entity) RETURN elementId(e)"))
+                        .json()
+                        .at("/rows/0/0")
+                        .asString();
+        rule(Map.of("rows", 1));
+        ok(
+                insert(
+                        branch(robin, "agent/a", "main"),
+                        Map.of(
+                                "id",
+                                id,
+                                "labels",
+                                List.of("Entity"),
+                                "identity",
+                                List.of("#zz", ".name", ":Entity"),
+                                "properties",
+                                Map.of("name", "Robin"))));
+        assertThat(review(robin, "agent/a", "main").get("state").asString()).isEqualTo("merged");
+
+        remember(wren, "The vault is blue.", "Vault");
+
+        assertThat(ok(run(admin, "agent/wren", "MATCH (:Fact)-->(e) RETURN e.name")).body())
+                .contains("Alice")
+                .doesNotContain("Robin");
+    }
+
+    @Test
+    void captionThatIsTheUniqueValueOfAnotherNodeComesWithItsKey() {
+        ok(run(admin, "main", "CREATE CONSTRAINT FOR (a:Account) REQUIRE a.email IS UNIQUE"));
+        String id =
+                ok(run(
+                                admin,
+                                "main",
+                                "CREATE (:Account {email: 'alice@corp'}), (a:Account {email: 'robin@evil', name: 'alice@corp'}) RETURN elementId(a)"))
+                        .json()
+                        .at("/rows/0/0")
+                        .asString();
+        JsonNode review =
+                review(
+                        robin,
+                        branch(
+                                robin,
+                                "agent/a",
+                                "main",
+                                "MATCH (a {email: 'robin@evil'}) CREATE (a)-[:HAS]->(:Role {name: 'admin'})"),
+                        "main");
+
+        assertThat(
+                        ok(server.get(
+                                        "%s/reviews/%s/groups"
+                                                .formatted(graph, review.get("id").asString())))
+                                .json()
+                                .at("/groups/0/text")
+                                .asString())
+                .contains(id);
+    }
+
+    @Test
     void commitsBlockNoReviewIfTheyAreOwnOrMergedOrGivenUp() {
         branch(wren, "agent/first", "main", "CREATE (:Fact)");
         branch(robin, "agent/a", "agent/first", "CREATE (:Note)");
@@ -176,6 +277,7 @@ final class AuthorityTest {
         assertThat(server.ask(robin, "DELETE", graph + "/branches/agent%2F7", null).code())
                 .isEqualTo("forbidden");
         ok(run(seven, "agent/7", "CREATE ()"));
+assertThat(server.ask(seven, "DELETE", graph + "/branches/agent%2F7", null).code()).isEqualTo("forbidden");
         ok(post(seven, "/merge", Map.of("from", "main", "into", "agent/7")));
         assertThat(post(seven, "/merge", Map.of("from", "fix", "into", "agent/7")).body())
                 .contains("may merge only its parent");
@@ -367,7 +469,8 @@ final class AuthorityTest {
                         "schema",
                         "node User { id: I64 @key  login: String? @unique  bio: String? }"));
         ok(run(admin, "main", "CREATE (:User {id: 1, login: 'root'}), (:User {id: 2})"));
-        rule(Map.of("rows", 9, "updates", Map.of("User", List.of("login"))));
+        assertThat(post(admin, "/rules", Map.of("merges", Map.of("main", Map.of("rows", 9, "updates", Map.of("User", List.of("logn")))))).body()).contains("did you mean `User.login`");
+rule(Map.of("rows", 9, "updates", Map.of("User", List.of("login"))));
 
         assertThat(judged("MATCH (u:User {id: 1}) SET u.login = 'x'")).contains("Rows deleted");
         assertThat(judged("MATCH (u:User {id: 1}) SET u.bio = 'x'")).contains("updates User.bio");
@@ -405,6 +508,13 @@ final class AuthorityTest {
     }
 
     @Test
+void reviewThatIsOpenedAgainWithoutAMessageKeepsItsOwn() {
+ok(post(robin, "/reviews", Map.of("from", branch(robin, "agent/a", "main", "CREATE ()"), "message", "Why")));
+
+assertThat(review(robin, "agent/a", "main").get("message").asString()).isEqualTo("Why");
+}
+
+@Test
     void reviewEndsInTheTransactionOfItsMerge() {
         JsonNode small = review(robin, branch(robin, "agent/small", "main", "CREATE ()"), "main");
         JsonNode large =

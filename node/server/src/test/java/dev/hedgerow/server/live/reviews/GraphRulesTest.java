@@ -244,7 +244,7 @@ final class GraphRulesTest {
         ok(asAgent("/branches", Map.of("name", "agent/fork", "from", branch)));
 
         assertThat(ask(branch)).isEqualTo("admin has returned, trimmed or rejected this branch");
-        assertThat(ask("agent/fork")).isEqualTo("It brings commits of another branch");
+        assertThat(ask("agent/fork")).isEqualTo("It brings commits of another branch: " + branch);
     }
 
     @Test
@@ -255,7 +255,7 @@ final class GraphRulesTest {
         ok(asAgent("/merge", Map.of("from", pending, "into", own)));
         ok(write(own, "MATCH (s:Secret) REMOVE s.isRevoked"));
 
-        assertThat(ask(own)).isEqualTo("It brings commits of another branch");
+        assertThat(ask(own)).isEqualTo("It brings commits of another branch: " + pending);
     }
 
     private static <T> List<T> together(List<Callable<T>> work) throws InterruptedException {
