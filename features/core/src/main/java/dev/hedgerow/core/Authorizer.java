@@ -356,21 +356,30 @@ public final class Authorizer {
                     graph.entry().name(),
                     HedgerowException.of(
                             Failure.FORBIDDEN,
-                            "The token of %s may not %s: the branch '%s' belongs to %s. Create a branch of your own%s".formatted(principal.actor(), what, branch, graph.branch(branch).actor(),
-graph.branch(branch).rules().isPrivate() ? "" : ", or ask for a token with --branches '%s$'".formatted(branch)),
+                            "The token of %s may not %s: the branch '%s' belongs to %s. Create a branch of your own%s"
+                                    .formatted(
+                                            principal.actor(),
+                                            what,
+                                            branch,
+                                            graph.branch(branch).actor(),
+                                            graph.branch(branch).rules().isPrivate()
+                                                    ? ""
+                                                    : ", or ask for a token with --branches '%s$'"
+                                                            .formatted(branch)),
                             Map.of("actor", principal.actor(), "branch", branch)));
         }
         return graph;
     }
 
     /** A branch that a restricted token was given by its name is still not its own. */
-void checkDeletion(Principal principal, String what, Branch branch) {
-if (RestrictedTokens.includes(principal) && !branch.owner().equals(Principal.person(principal.actor()))) {
-throw unlisted(principal, "%s of %s".formatted(what, branch.owner()));
-}
-}
+    void checkDeletion(Principal principal, String what, Branch branch) {
+        if (RestrictedTokens.includes(principal)
+                && !branch.owner().equals(Principal.person(principal.actor()))) {
+            throw unlisted(principal, "%s of %s".formatted(what, branch.owner()));
+        }
+    }
 
-/** Checks a privilege on branches with this name. */
+    /** Checks a privilege on branches with this name. */
     public void checkBranch(
             Principal principal, Privilege needed, String what, CatalogEntry graph, String branch) {
         Predicate<Grant> request =

@@ -289,8 +289,9 @@ public final class BranchResource {
                                                     DELETE_BRANCH,
                                                     open.id().value(),
                                                     name);
-                                    authorizer.checkDeletion(principal, DELETE_BRANCH, open.branch(name));
-String head = open.head(name).toString();
+                                    authorizer.checkDeletion(
+                                            principal, DELETE_BRANCH, open.branch(name));
+                                    String head = open.head(name).toString();
                                     reviews.ifPresent(
                                             log -> log.auditClosing(tx, principal, open, name));
                                     engine.deleteBranch(tx, open, name, principal.actor());

@@ -39,10 +39,10 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                     word);
         }
         return ofToken(principal, token.get());
-}
+    }
 
-private HedgerowException ofToken(Principal principal, Grant grant) {
-String word = ResponseFormats.word(needed);
+    private HedgerowException ofToken(Principal principal, Grant grant) {
+        String word = ResponseFormats.word(needed);
         String begin = "The token of %s may not %s: ".formatted(principal.actor(), what);
         if (!grant.has(needed)
                 && !grant.hasAllBranches()

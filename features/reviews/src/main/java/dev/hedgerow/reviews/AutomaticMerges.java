@@ -198,7 +198,10 @@ public final class AutomaticMerges {
         // the target would count them as merged, also if this branch has undone them
         MergeRequest merge = review.merge(Map.of());
         List<String> others = ForeignCommits.branches(graph, merge);
-require(others.isEmpty(), "It brings commits of another branch: %s", others.isEmpty() ? "" : others.getFirst());
+        require(
+                others.isEmpty(),
+                "It brings commits of another branch: %s",
+                others.isEmpty() ? "" : others.getFirst());
         require(effect.conflicts() == 0, "It has conflicts");
         require(effect.violations().isEmpty(), "It breaks a constraint");
         require(effect.schema().isEmpty(), "It changes the schema");

@@ -145,16 +145,27 @@ public final class ReviewResource {
                     "A branch cannot be merged into itself: %s".formatted(request.from()));
         }
         limit("message", request.message(), MESSAGE_MAX);
-        // Opening it again is how its author resubmits it, so a request without a text keeps the old one.
-Optional<StoredReview> known = findOpen(open, request.from(), request.into()).filter(each -> request.message().isEmpty() && each.author().equals(principal.actor()));
-String title = request.title().filter(text -> !text.isBlank()).or(() -> known.map(StoredReview::title)).orElseGet(() -> StoredReview.title(request.message(), request.from()));
+        // Opening it again is how its author resubmits it, so a request without a text keeps the
+        // old one.
+        Optional<StoredReview> known =
+                findOpen(open, request.from(), request.into())
+                        .filter(each ->
+                                request.message().isEmpty()
+                                        && each.author().equals(principal.actor()));
+        String title =
+                request.title()
+                        .filter(text -> !text.isBlank())
+                        .or(() -> known.map(StoredReview::title))
+                        .orElseGet(() -> StoredReview.title(request.message(), request.from()));
         limit("title", title, StoredReview.TITLE_MAX);
         var asked =
                 new StoredReview(
                         PREFIX + ids.body(),
                         request.from(),
                         request.into(),
-                        title, known.map(StoredReview::message).orElse(request.message()), principal.actor(),
+                        title,
+                        known.map(StoredReview::message).orElse(request.message()),
+                        principal.actor(),
                         now(),
                         open.head(request.from()),
                         open.head(request.into()),

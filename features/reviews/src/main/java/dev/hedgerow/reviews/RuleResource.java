@@ -1,9 +1,5 @@
 package dev.hedgerow.reviews;
 
-import java.util.TreeSet;
-import dev.hedgerow.kernel.SpellingSuggester;
-import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.ChangeRulesRequest;
@@ -20,14 +16,18 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +156,8 @@ final class RuleResource {
                 tx,
                 graph.id(),
                 name(branch),
-                Optional.ofNullable(rule).map(each -> known(rule(each, principal), graph.schema(branch))));
+                Optional.ofNullable(rule)
+                        .map(each -> known(rule(each, principal), graph.schema(branch))));
     }
 
     private static String name(@Nullable String name) {
@@ -214,22 +215,40 @@ final class RuleResource {
     }
 
     /** In a typed graph, a name that the schema lacks is a mistake, and would allow nothing. */
-private static Rule known(Rule rule, Schema schema) {
-if (schema.isOpen()) { return rule; }
-var declared = new TreeSet<String>();
-Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream()).forEach(type -> {
-declared.add(type.declaredName());
-type.properties().forEach(each -> declared.add(type.declaredName() + "." + each.name()));
-});
-Stream.of(rule.labels().orElse(List.of()).stream(), rule.attach().stream(),
-rule.updates().entrySet().stream().flatMap(of -> of.getValue().stream().map(name -> of.getKey() + "." + name)))
-.flatMap(names -> names).filter(name -> !declared.contains(name)).findFirst().ifPresent(name -> {
-throw Call.invalid("The rule names %s, which the schema does not have%s".formatted(name, SpellingSuggester.word(name, List.copyOf(declared)).map(": did you mean `%s`?"::formatted).orElse("")));
-});
-return rule;
-}
+    private static Rule known(Rule rule, Schema schema) {
+        if (schema.isOpen()) {
+            return rule;
+        }
+        var declared = new TreeSet<String>();
+        Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
+                .forEach(type -> {
+                    declared.add(type.declaredName());
+                    type.properties()
+                            .forEach(each -> declared.add(type.declaredName() + "." + each.name()));
+                });
+        Stream.of(
+                        rule.labels().orElse(List.of()).stream(),
+                        rule.attach().stream(),
+                        rule.updates().entrySet().stream()
+                                .flatMap(of ->
+                                        of.getValue().stream()
+                                                .map(name -> of.getKey() + "." + name)))
+                .flatMap(names -> names)
+                .filter(name -> !declared.contains(name))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw Call.invalid(
+                            "The rule names %s, which the schema does not have%s"
+                                    .formatted(
+                                            name,
+                                            SpellingSuggester.word(name, List.copyOf(declared))
+                                                    .map(": did you mean `%s`?"::formatted)
+                                                    .orElse("")));
+                });
+        return rule;
+    }
 
-private static List<String> names(@Nullable List<String> names) {
+    private static List<String> names(@Nullable List<String> names) {
         return names == null
                 ? List.of()
                 : names.stream().map(RuleResource::name).distinct().toList();

@@ -199,12 +199,10 @@ record TokenVersions(
         if (!review.isStanding()
                 && !head.equals(review.commit())
                 && review.author().equals(principal.actor())) {
-            
+
             var again =
                     new ReviewResource.OpenRequest(
-                            request.from(),
-                            request.into(),
-                            Optional.empty(), request.message());
+                            request.from(), request.into(), Optional.empty(), request.message());
             return new Result(
                     Optional.empty(),
                     Optional.of(reviews.ask(principal, id(), again, Optional.empty())));

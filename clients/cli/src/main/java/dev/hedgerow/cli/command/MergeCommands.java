@@ -94,9 +94,7 @@ public final class MergeCommands {
                                     Optional.empty(),
                                     message,
                                     reason));
-            return session.answer(
-                    writeResult,
-                    w -> printMerged(from, into, w));
+            return session.answer(writeResult, w -> printMerged(from, into, w));
         } catch (ClientException e) {
             printConflicts(e);
             throw e;
@@ -104,10 +102,13 @@ public final class MergeCommands {
     }
 
     private void printMerged(String from, String into, WriteResult merge) {
-session.print("Merged %s into %s of %s at %s: %s".formatted(from, into, merge.graph(), merge.commit(), rows(merge.counts())));
-}
+        session.print(
+                "Merged %s into %s of %s at %s: %s"
+                        .formatted(
+                                from, into, merge.graph(), merge.commit(), rows(merge.counts())));
+    }
 
-/** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
+    /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
     void printConflicts(ClientException refusal) {
         if (!session.json() && !refusal.conflicts().isEmpty()) {
             conflicts(refusal.conflicts()).print(session.terminal(), "  ");

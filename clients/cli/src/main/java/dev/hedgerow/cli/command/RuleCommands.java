@@ -1,6 +1,5 @@
 package dev.hedgerow.cli.command;
 
-import picocli.CommandLine.Mixin;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.Rules;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -19,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -165,15 +165,25 @@ public final class RuleCommands implements PlainCommand.Group {
     }
 
     /** What a rule allows besides new nodes and the relationships among them. */
-static final class ExistingRows {
-@Option(names = "--update", paramLabel = "LABEL.PROPERTY", split = ",", description = "A property of existing nodes or relationships that may change; default: none")
-@Nullable List<String> updates;
+    static final class ExistingRows {
+        @Option(
+                names = "--update",
+                paramLabel = "LABEL.PROPERTY",
+                split = ",",
+                description =
+                        "A property of existing nodes or relationships that may change; default: none")
+        @Nullable List<String> updates;
 
-@Option(names = "--attach", paramLabel = "TYPE", split = ",", description = "A type of relationships that may end at existing nodes; default: none")
-@Nullable List<String> attach;
-}
+        @Option(
+                names = "--attach",
+                paramLabel = "TYPE",
+                split = ",",
+                description =
+                        "A type of relationships that may end at existing nodes; default: none")
+        @Nullable List<String> attach;
+    }
 
-private static Map<String, List<String>> byLabel(List<String> updates) {
+    private static Map<String, List<String>> byLabel(List<String> updates) {
         var properties = new TreeMap<String, List<String>>();
         for (String each : updates) {
             String[] parts = each.split("\\.", 2);

@@ -345,7 +345,7 @@ final class AuditTest {
                         "|admin|create a graph|gr|done|",
                         "|admin|protect a branch|main|done|approvals 0, self-merge false",
                         "|admin|change the rules|lifetime of mia/|done|time to live none, delete on merge true",
-                        "|admin|change the rules|merges into main|done|rows 5, deletions 0; in an hour rows 500, deletions 0; labels [Town]",
+                        "|admin|change the rules|merges into main|done|rows 5, deletions 0; in an hour rows 500, deletions 0; labels [Town]; updates nothing; attaches nothing",
                         "mia|robin|open a review|rv|done|co",
                         "|rule of main|merge a review automatically|rv|done|co",
                         "|expire-branches|delete a branch|mia/x|done|co, after its merge",

@@ -277,7 +277,8 @@ final class AuthorityTest {
         assertThat(server.ask(robin, "DELETE", graph + "/branches/agent%2F7", null).code())
                 .isEqualTo("forbidden");
         ok(run(seven, "agent/7", "CREATE ()"));
-assertThat(server.ask(seven, "DELETE", graph + "/branches/agent%2F7", null).code()).isEqualTo("forbidden");
+        assertThat(server.ask(seven, "DELETE", graph + "/branches/agent%2F7", null).code())
+                .isEqualTo("forbidden");
         ok(post(seven, "/merge", Map.of("from", "main", "into", "agent/7")));
         assertThat(post(seven, "/merge", Map.of("from", "fix", "into", "agent/7")).body())
                 .contains("may merge only its parent");
@@ -469,8 +470,22 @@ assertThat(server.ask(seven, "DELETE", graph + "/branches/agent%2F7", null).code
                         "schema",
                         "node User { id: I64 @key  login: String? @unique  bio: String? }"));
         ok(run(admin, "main", "CREATE (:User {id: 1, login: 'root'}), (:User {id: 2})"));
-        assertThat(post(admin, "/rules", Map.of("merges", Map.of("main", Map.of("rows", 9, "updates", Map.of("User", List.of("logn")))))).body()).contains("did you mean `User.login`");
-rule(Map.of("rows", 9, "updates", Map.of("User", List.of("login"))));
+        assertThat(
+                        post(
+                                        admin,
+                                        "/rules",
+                                        Map.of(
+                                                "merges",
+                                                Map.of(
+                                                        "main",
+                                                        Map.of(
+                                                                "rows",
+                                                                9,
+                                                                "updates",
+                                                                Map.of("User", List.of("logn"))))))
+                                .body())
+                .contains("did you mean `User.login`");
+        rule(Map.of("rows", 9, "updates", Map.of("User", List.of("login"))));
 
         assertThat(judged("MATCH (u:User {id: 1}) SET u.login = 'x'")).contains("Rows deleted");
         assertThat(judged("MATCH (u:User {id: 1}) SET u.bio = 'x'")).contains("updates User.bio");
@@ -508,13 +523,21 @@ rule(Map.of("rows", 9, "updates", Map.of("User", List.of("login"))));
     }
 
     @Test
-void reviewThatIsOpenedAgainWithoutAMessageKeepsItsOwn() {
-ok(post(robin, "/reviews", Map.of("from", branch(robin, "agent/a", "main", "CREATE ()"), "message", "Why")));
+    void reviewThatIsOpenedAgainWithoutAMessageKeepsItsOwn() {
+        ok(
+                post(
+                        robin,
+                        "/reviews",
+                        Map.of(
+                                "from",
+                                branch(robin, "agent/a", "main", "CREATE ()"),
+                                "message",
+                                "Why")));
 
-assertThat(review(robin, "agent/a", "main").get("message").asString()).isEqualTo("Why");
-}
+        assertThat(review(robin, "agent/a", "main").get("message").asString()).isEqualTo("Why");
+    }
 
-@Test
+    @Test
     void reviewEndsInTheTransactionOfItsMerge() {
         JsonNode small = review(robin, branch(robin, "agent/small", "main", "CREATE ()"), "main");
         JsonNode large =
