@@ -38,8 +38,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One tenant fills every pool of a node with a small heap and a small disk at once, with many tokens,
- * idle and busy. Each point query and small write of a quiet tenant succeeds, without a retry.
+ * One tenant fills every pool of a node with a small heap and a small disk at once, with many
+ * tokens, idle and busy. Each point query and small write of a quiet tenant succeeds, without a
+ * retry.
  */
 @Timeout(900)
 @LongTier
@@ -49,7 +50,8 @@ class HostileTenantTest {
     private static final long FREE_BYTES = 500 << 20;
 
     /** The store is no pool: only this quota keeps a tenant's commits from filling the disk. */
-    private static final List<String> FLAGS = List.of("--tenant-storage", "150", "--store-memory", "24");
+    private static final List<String> FLAGS =
+            List.of("--tenant-storage", "150", "--store-memory", "24");
 
     private static final int TOKENS = 12;
     private static final int QUIET_ROUNDS = 100;
@@ -100,8 +102,14 @@ class HostileTenantTest {
     @Test
     void quietTenantOfAClusterIsServed() {
         IntStream.range(0, PackagedCluster.size())
-                .forEach(each -> disks.add(MemoryFileSystem.mount(PackagedCluster.data(folder, each))));
-        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, AcceptanceFixture.ENVIRONMENT, FLAGS)) {
+                .forEach(each ->
+                        disks.add(MemoryFileSystem.mount(PackagedCluster.data(folder, each))));
+        try (var cluster =
+                new PackagedCluster(
+                        PackagedNode.distribution(),
+                        folder,
+                        AcceptanceFixture.ENVIRONMENT,
+                        FLAGS)) {
             cluster.set("HEDGEROW_HEAP", HEAP);
             cluster.start();
             play(cluster.nodes());
@@ -117,9 +125,16 @@ class HostileTenantTest {
         ok(query(hostile, "main", "UNWIND range(1, 1000) AS i CREATE (:P {i: i})"));
         List<String> tokens =
                 IntStream.range(0, TOKENS)
-                        .mapToObj(each -> ok(post(hostile, "/v1/tokens", Map.of("name", "t" + each, "right", "write"))).get("token").asString())
+                        .mapToObj(each ->
+                                ok(post(
+                                                hostile,
+                                                "/v1/tokens",
+                                                Map.of("name", "t" + each, "right", "write")))
+                                        .get("token")
+                                        .asString())
                         .toList();
-        List.of("versions", "merged").forEach(name -> ok(post(hostile, "/v1/graphs/g/branches", Map.of("name", name))));
+        List.of("versions", "merged")
+                .forEach(name -> ok(post(hostile, "/v1/graphs/g/branches", Map.of("name", name))));
         ok(query(hostile, "merged", "UNWIND range(1, 20000) AS i CREATE (:M {i: i})"));
         disks.forEach(disk -> disk.leave(FREE_BYTES));
 
@@ -127,8 +142,14 @@ class HostileTenantTest {
         holdOldVersions(tokens);
         attack(tokens);
         for (int round = 0; round < QUIET_ROUNDS || !met.containsAll(LIMITS); round++) {
-            assertThat(round).as("rounds until all pools are full; so far %s", met).isLessThan(30 * QUIET_ROUNDS);
-            assertThat(ok(query(quiet, "main", "MATCH (p:P {i: 7}) RETURN p.name")).at("/rows/0/0").asString()).isEqualTo("n7");
+            assertThat(round)
+                    .as("rounds until all pools are full; so far %s", met)
+                    .isLessThan(30 * QUIET_ROUNDS);
+            assertThat(
+                            ok(query(quiet, "main", "MATCH (p:P {i: 7}) RETURN p.name"))
+                                    .at("/rows/0/0")
+                                    .asString())
+                    .isEqualTo("n7");
             ok(query(quiet, "main", "CREATE (:Order {round: %d})".formatted(round)));
         }
         ok(query(quiet, "main", "MATCH (p:P) RETURN count(DISTINCT p.name)"));
@@ -140,44 +161,123 @@ class HostileTenantTest {
         var open = new ArrayList<Runnable>();
         for (int round = 0; round < 30; round++) {
             String token = tokens.get(round % TOKENS);
-            query(token, "versions", "MATCH (p:P) SET p.text = apoc.text.lpad('%d.' + p.i, 3000, 'x')".formatted(round));
+            query(
+                    token,
+                    "versions",
+                    "MATCH (p:P) SET p.text = apoc.text.lpad('%d.' + p.i, 3000, 'x')"
+                            .formatted(round));
             String path = begin(token, "versions");
             statement(token, path, 1, "MATCH (p:P) RETURN count(p)");
             open.add(() -> post(token, path + "/renew", Map.of()));
         }
-        repeat(1, _ -> {
-            open.forEach(Runnable::run);
-            return !met.contains("old version");
-        });
+        repeat(
+                1,
+                _ -> {
+                    open.forEach(Runnable::run);
+                    return !met.contains("old version");
+                });
     }
 
     private void attack(List<String> tokens) {
         Function<Integer, String> token = each -> tokens.get(each % TOKENS);
         String rows = "text\n" + "a long line of a table that no one needs\n".repeat(300_000);
-        String body = JSON.writeValueAsString(Map.of("cypher", "UNWIND range(1, 9000000) AS i WITH i WHERE i < size($text) % 1 RETURN i", "parameters", Map.of("text", "x".repeat(2 << 20))));
+        String body =
+                JSON.writeValueAsString(
+                        Map.of(
+                                "cypher",
+                                "UNWIND range(1, 9000000) AS i WITH i WHERE i < size($text) % 1 RETURN i",
+                                "parameters",
+                                Map.of("text", "x".repeat(2 << 20))));
         // These UUIDs have one hash code.
         String twins =
                 IntStream.range(0, 10_000)
-                        .mapToObj(each -> JSON.writeValueAsString(Map.of("type", "Node", "data", Map.of("id", new UUID(each, each), "labels", List.of("N")))))
+                        .mapToObj(each ->
+                                JSON.writeValueAsString(
+                                        Map.of(
+                                                "type",
+                                                "Node",
+                                                "data",
+                                                Map.of(
+                                                        "id",
+                                                        new UUID(each, each),
+                                                        "labels",
+                                                        List.of("N")))))
                         .collect(Collectors.joining("\n"));
-        repeat(2, each -> {
-            statement(token.apply(each), begin(token.apply(each), "main"), 1,
-                    "UNWIND range(1, %d) AS i CREATE (:X {text: apoc.text.lpad(toString(i), 30000, 'x')})".formatted(each % 2 == 0 ? 32 : 4));
-            return !met.contains("open transactions of this tenant");
-        });
-        repeat(2, each -> {
-            begin(token.apply(each), "main");
-            return !met.containsAll(List.of("open transactions of this tenant", "working memory of this tenant"));
-        });
-        repeat(2, each -> {
-            send(token.apply(each), "PUT", "/v1/imports/i%d/files/f%d.csv".formatted(each % 36, each), "application/octet-stream", rows);
-            return !met.containsAll(List.of("disk", "imports of this tenant"));
-        });
-        repeat(TOKENS, each -> send(token.apply(each), "POST", "/v1/graphs/g/query", "application/json", body).isObject());
-        repeat(4, each -> query(token.apply(each), "main", "UNWIND range(1, 100000) AS a UNWIND range(1, 100000) AS b RETURN toString(a) + b AS k ORDER BY k").isObject());
-        repeat(4, each -> send(token.apply(each), "POST", "/v1/graphs/g/load?preview=true", "application/x-ndjson", twins).isObject());
-        repeat(4, each -> post(token.apply(each), "/v1/graphs/g/merge/preview", Map.of("from", "merged")).isObject());
-        repeat(1, each -> query(token.apply(each), "merged", "CALL gds.graph.project('p%d', '*', '*')".formatted(each)).isObject());
+        repeat(
+                2,
+                each -> {
+                    statement(
+                            token.apply(each),
+                            begin(token.apply(each), "main"),
+                            1,
+                            "UNWIND range(1, %d) AS i CREATE (:X {text: apoc.text.lpad(toString(i), 30000, 'x')})"
+                                    .formatted(each % 2 == 0 ? 32 : 4));
+                    return !met.contains("open transactions of this tenant");
+                });
+        repeat(
+                2,
+                each -> {
+                    begin(token.apply(each), "main");
+                    return !met.containsAll(
+                            List.of(
+                                    "open transactions of this tenant",
+                                    "working memory of this tenant"));
+                });
+        repeat(
+                2,
+                each -> {
+                    send(
+                            token.apply(each),
+                            "PUT",
+                            "/v1/imports/i%d/files/f%d.csv".formatted(each % 36, each),
+                            "application/octet-stream",
+                            rows);
+                    return !met.containsAll(List.of("disk", "imports of this tenant"));
+                });
+        repeat(
+                TOKENS,
+                each ->
+                        send(
+                                        token.apply(each),
+                                        "POST",
+                                        "/v1/graphs/g/query",
+                                        "application/json",
+                                        body)
+                                .isObject());
+        repeat(
+                4,
+                each ->
+                        query(
+                                        token.apply(each),
+                                        "main",
+                                        "UNWIND range(1, 100000) AS a UNWIND range(1, 100000) AS b RETURN toString(a) + b AS k ORDER BY k")
+                                .isObject());
+        repeat(
+                4,
+                each ->
+                        send(
+                                        token.apply(each),
+                                        "POST",
+                                        "/v1/graphs/g/load?preview=true",
+                                        "application/x-ndjson",
+                                        twins)
+                                .isObject());
+        repeat(
+                4,
+                each ->
+                        post(
+                                        token.apply(each),
+                                        "/v1/graphs/g/merge/preview",
+                                        Map.of("from", "merged"))
+                                .isObject());
+        repeat(
+                1,
+                each ->
+                        query(
+                                        token.apply(each),
+                                        "merged",
+                                        "CALL gds.graph.project('p%d', '*', '*')".formatted(each))
+                                .isObject());
     }
 
     /** Repeats a step on some threads while it returns true. It gets a new number each time. */
@@ -201,13 +301,17 @@ class HostileTenantTest {
 
     /** Creates a tenant with the graph {@code g}, and returns its token. */
     private String tenant(String operator, String name) {
-        String token = ok(post(operator, "/v1/tenants", Map.of("name", name))).get("token").asString();
+        String token =
+                ok(post(operator, "/v1/tenants", Map.of("name", name))).get("token").asString();
         ok(post(token, "/v1/graphs", Map.of("name", "g")));
         return token;
     }
 
     private String begin(String token, String branch) {
-        return "/v1/graphs/g/transactions/" + post(token, "/v1/graphs/g/transactions", Map.of("at", branch, "leaseMs", 300_000)).path("id").asString("none");
+        return "/v1/graphs/g/transactions/"
+                + post(token, "/v1/graphs/g/transactions", Map.of("at", branch, "leaseMs", 300_000))
+                        .path("id")
+                        .asString("none");
     }
 
     private void statement(String token, String transaction, int number, String cypher) {
@@ -236,7 +340,8 @@ class HostileTenantTest {
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
                         .build();
         try {
-            JsonNode answer = JSON.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+            JsonNode answer =
+                    JSON.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
             LIMITS.stream().filter(answer.path("detail").asString("")::contains).forEach(met::add);
             return answer;
         } catch (IOException e) {

@@ -55,9 +55,11 @@ public final class MemoryFileSystem implements AutoCloseable {
     }
 
     /** Leaves so many bytes free. */
-public void leave(long bytes) { resize(Long.toString(used() + bytes)); }
+    public void leave(long bytes) {
+        resize(Long.toString(used() + bytes));
+    }
 
-private long used() {
+    private long used() {
         try {
             FileStore store = Files.getFileStore(folder);
             return store.getTotalSpace() - store.getUnallocatedSpace();

@@ -1,6 +1,5 @@
 package dev.hedgerow.packagednode;
 
-import java.util.HashMap;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public final class PackagedCluster implements AutoCloseable {
     private final List<String> flags;
     private final List<PackagedNode> nodes = new ArrayList<>();
     private final Map<String, String> variables = new HashMap<>();
-private boolean usesSessions;
+    private boolean usesSessions;
 
     /**
      * @param distribution the folder that holds {@code bin/hedgerow}
@@ -71,9 +71,11 @@ private boolean usesSessions;
     }
 
     /** Sets a variable of the environment for the nodes that start from now on. */
-public void set(String name, String value) { variables.put(name, value); }
+    public void set(String name, String value) {
+        variables.put(name, value);
+    }
 
-/** The number of nodes. */
+    /** The number of nodes. */
     public static int size() {
         return NAMES.size();
     }
@@ -126,7 +128,7 @@ public void set(String name, String value) { variables.put(name, value); }
         network.ifPresent(_ -> all.add("--insecure"));
         var node = new PackagedNode(distribution, data(number), environment, all);
         variables.forEach(node::set);
-node.startWith(launcher(number));
+        node.startWith(launcher(number));
         return node;
     }
 
