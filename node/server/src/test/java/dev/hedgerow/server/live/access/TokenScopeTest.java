@@ -207,7 +207,8 @@ class TokenScopeTest {
         String graph = "/v1/graphs/open";
         var row = Map.of("type", "Town", "data", Map.of("code", "W"));
         var onMain = Map.of("ops", List.of(row));
-        var onItsOwn = Map.of("ops", List.of(row), "on", "agent/one");
+        var onItsOwn = Map.of("ops", List.of(row), "on", "agent/own");
+assertThat(server.ask(writer, "POST", graph + "/branches", Map.of("name", "agent/own")).status()).isEqualTo(201);
 
         var refused = server.ask(writer, "POST", graph + "/mutate", onMain);
         assertThat(refused.code()).isEqualTo("forbidden");

@@ -420,7 +420,7 @@ final class FeatureModelTest {
         return ok(server.get(SHOP + "/branches?limit=1000")).body();
     }
 
-    /** The rule was set at the beginning, and takes no deletion. */
+    /** The rule was set at the beginning, and takes only new rows. */
     private void mergeAutomatically() {
         String branch = "b" + serial++;
         ok(post("/branches", Map.of("name", branch)));
@@ -432,7 +432,7 @@ final class FeatureModelTest {
                         .text("state")
                         .equals("merged");
         protect(false);
-        assertThat(isMerged).isEqualTo(theirs.size() >= main.size());
+        assertThat(isMerged).isEqualTo(theirs.size() > main.size());
         if (isMerged) {
             main.putAll(theirs);
         }
