@@ -140,7 +140,8 @@ class HostileTenantTest {
 
         // The later attacks take the memory that this one needs to make its versions.
         holdOldVersions(tokens);
-        attack(tokens);
+        takeAndKeep(each -> tokens.get(each % TOKENS));
+        keepBusy(each -> tokens.get(each % TOKENS));
         for (int round = 0; round < QUIET_ROUNDS || !met.containsAll(LIMITS); round++) {
             assertThat(round)
                     .as("rounds until all pools are full; so far %s", met)
@@ -178,31 +179,9 @@ class HostileTenantTest {
                 });
     }
 
-    private void attack(List<String> tokens) {
-        Function<Integer, String> token = each -> tokens.get(each % TOKENS);
+    /** Transactions and imports that stay open. */
+    private void takeAndKeep(Function<Integer, String> token) {
         String rows = "text\n" + "a long line of a table that no one needs\n".repeat(300_000);
-        String body =
-                JSON.writeValueAsString(
-                        Map.of(
-                                "cypher",
-                                "UNWIND range(1, 9000000) AS i WITH i WHERE i < size($text) % 1 RETURN i",
-                                "parameters",
-                                Map.of("text", "x".repeat(2 << 20))));
-        // These UUIDs have one hash code.
-        String twins =
-                IntStream.range(0, 10_000)
-                        .mapToObj(each ->
-                                JSON.writeValueAsString(
-                                        Map.of(
-                                                "type",
-                                                "Node",
-                                                "data",
-                                                Map.of(
-                                                        "id",
-                                                        new UUID(each, each),
-                                                        "labels",
-                                                        List.of("N")))))
-                        .collect(Collectors.joining("\n"));
         repeat(
                 2,
                 each -> {
@@ -234,6 +213,32 @@ class HostileTenantTest {
                             rows);
                     return !met.containsAll(List.of("disk", "imports of this tenant"));
                 });
+    }
+
+    /** Large bodies, sorts that spill, loads of colliding ids, previews and projections. */
+    private void keepBusy(Function<Integer, String> token) {
+        String body =
+                JSON.writeValueAsString(
+                        Map.of(
+                                "cypher",
+                                "UNWIND range(1, 9000000) AS i WITH i WHERE i < size($text) % 1 RETURN i",
+                                "parameters",
+                                Map.of("text", "x".repeat(2 << 20))));
+        // These UUIDs have one hash code.
+        String twins =
+                IntStream.range(0, 10_000)
+                        .mapToObj(each ->
+                                JSON.writeValueAsString(
+                                        Map.of(
+                                                "type",
+                                                "Node",
+                                                "data",
+                                                Map.of(
+                                                        "id",
+                                                        new UUID(each, each),
+                                                        "labels",
+                                                        List.of("N")))))
+                        .collect(Collectors.joining("\n"));
         repeat(
                 TOKENS,
                 each ->
