@@ -175,22 +175,15 @@ public final class ReviewResource {
                         Optional.empty(),
                         Optional.empty());
         return once.of(open.id())
-                .execute(
-                        principal,
-                        key,
-                        act,
-                        tx -> {
-                            String id = ReviewStore.ask(tx, events, open, asked);
-                            audit.write(
-                                    tx,
-                                    principal,
-                                    "open a review",
-                                    open,
-                                    id,
-                                    ReviewStore.find(tx, open.id(), id).orElseThrow().commit());
-                            return id;
-                        })
+                .execute(principal, key, act, tx -> ask(tx, principal, open, asked))
                 .text();
+    }
+
+    private String ask(Transaction tx, Principal principal, Graph graph, StoredReview asked) {
+        String id = ReviewStore.ask(tx, events, graph, asked);
+        CommitTimestamp commit = ReviewStore.find(tx, graph.id(), id).orElseThrow().commit();
+        audit.write(tx, principal, "open a review", graph, id, commit);
+        return id;
     }
 
     static void limit(String what, String text, int max) {

@@ -208,7 +208,10 @@ class TokenScopeTest {
         var row = Map.of("type", "Town", "data", Map.of("code", "W"));
         var onMain = Map.of("ops", List.of(row));
         var onItsOwn = Map.of("ops", List.of(row), "on", "agent/own");
-assertThat(server.ask(writer, "POST", graph + "/branches", Map.of("name", "agent/own")).status()).isEqualTo(201);
+        assertThat(
+                        server.ask(writer, "POST", graph + "/branches", Map.of("name", "agent/own"))
+                                .status())
+                .isEqualTo(201);
 
         var refused = server.ask(writer, "POST", graph + "/mutate", onMain);
         assertThat(refused.code()).isEqualTo("forbidden");
