@@ -6,6 +6,7 @@ import dev.hedgerow.dynamodb.schema.KeyAttribute;
 import dev.hedgerow.dynamodb.schema.KeySchema;
 import dev.hedgerow.dynamodb.value.Type;
 import dev.hedgerow.dynamodb.wire.JsonInput;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,7 +90,7 @@ public record KeyMember(@Nullable String name, @Nullable String word) {
             throw ErrorMessage.TABLE_KEY_UNDEFINED.refusal(
                     String.join(", ", names), String.join(", ", defined));
         }
-        if (Set.copyOf(names).size() < names.size()) {
+        if (ValueMap.setOf(names).size() < names.size()) {
             throw ErrorMessage.TABLE_KEY_SAME.refusal();
         }
         int hash = 0;

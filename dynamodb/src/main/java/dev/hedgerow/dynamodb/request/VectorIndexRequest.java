@@ -11,6 +11,7 @@ import dev.hedgerow.dynamodb.schema.VectorSchema.Distance;
 import dev.hedgerow.dynamodb.schema.VectorSchema.SearchAttribute;
 import dev.hedgerow.dynamodb.value.Type;
 import dev.hedgerow.dynamodb.wire.JsonInput;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +150,7 @@ public final class VectorIndexRequest {
             throw VectorMessage.SCHEMA_FILTERS.refusal(
                     schema.size() - hashes, VectorSchema.FILTERS_MAX);
         }
-        if (Set.copyOf(names).size() < names.size()) {
+        if (ValueMap.setOf(names).size() < names.size()) {
             throw VectorMessage.SCHEMA_TWICE.refusal();
         }
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.OpenValues;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -109,7 +110,7 @@ public record ObservedSchema(List<Label> labels, List<Connection> connections) {
     }
 
     private static Map<List<String>, Long> ends(GraphData graph, ResourceAccount account) {
-        var counts = new HashMap<List<String>, Long>();
+        var counts = new ValueMap<List<String>, Long>();
         EntitySet.Cursor cursor = graph.relationships(_ -> true).scan();
         long[] batch = new long[BATCH];
         for (int read = cursor.next(batch); read > 0; read = cursor.next(batch)) {

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
@@ -100,7 +101,8 @@ public final class VisibleChanges {
     private static State state(EntityType type, Map<Integer, Object> values) {
         if (OpenRow.isOpen(type)) {
             OpenRow row = OpenRow.of(values);
-            return new State(Set.copyOf(row.labels()), OpenValueMapper.visible(row.properties()));
+            return new State(
+                    ValueMap.setOf(row.labels()), OpenValueMapper.visible(row.properties()));
         }
         var properties = new LinkedHashMap<String, Object>();
         for (Property property : type.properties()) {

@@ -1,6 +1,8 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.TableHash;
 import java.math.BigDecimal;
+import java.util.List;
 
 /**
  * A duration in months, days and seconds. The parts are not converted into each other, because a
@@ -8,7 +10,8 @@ import java.math.BigDecimal;
  *
  * @param nanoseconds 0 to 999,999,999, also when the seconds are negative
  */
-public record DurationValue(long months, long days, long seconds, int nanoseconds) {
+public record DurationValue(long months, long days, long seconds, int nanoseconds)
+        implements TableHash.Hashable {
     private static final int NANOSECONDS = 1_000_000_000;
 
     /** A duration whose nanoseconds can have any value. */
@@ -62,5 +65,10 @@ public record DurationValue(long months, long days, long seconds, int nanosecond
         if (value != 0) {
             text.append(value).append(unit);
         }
+    }
+
+    @Override
+    public Object hashedContent() {
+        return List.of(months, days, seconds, nanoseconds);
     }
 }

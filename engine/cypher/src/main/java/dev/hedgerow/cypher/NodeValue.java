@@ -1,11 +1,12 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.TableHash;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A node in a result or list. It reads the graph when it is asked. */
-public final class NodeValue {
+public final class NodeValue implements TableHash.Hashable {
     private final EntityReader graph;
     private final long number;
 
@@ -71,5 +72,10 @@ public final class NodeValue {
     @Override
     public String toString() {
         return "(" + id() + ")";
+    }
+
+    @Override
+    public Object hashedContent() {
+        return number;
     }
 }

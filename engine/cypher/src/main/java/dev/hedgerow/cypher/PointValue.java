@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.value.Points;
+import dev.hedgerow.kernel.TableHash;
 import java.util.List;
 
 /**
@@ -9,7 +10,7 @@ import java.util.List;
  * @param srid the coordinate reference system: 4326 or 4979 for WGS 84, 7203 or 9157 for Cartesian
  * @param coordinates x or longitude, y or latitude, and perhaps z or height
  */
-public record PointValue(int srid, List<Double> coordinates) {
+public record PointValue(int srid, List<Double> coordinates) implements TableHash.Hashable {
     public PointValue {
         coordinates = List.copyOf(coordinates);
     }
@@ -42,5 +43,10 @@ public record PointValue(int srid, List<Double> coordinates) {
                         coordinates.get(1),
                         coordinates.size() == 3 ? "z: " + coordinates.get(2) + ", " : "",
                         crs());
+    }
+
+    @Override
+    public Object hashedContent() {
+        return List.of(srid, coordinates);
     }
 }

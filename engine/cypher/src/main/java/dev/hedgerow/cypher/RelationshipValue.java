@@ -1,10 +1,11 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.TableHash;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A relationship in a result or list. It reads the graph when it is asked. */
-public final class RelationshipValue {
+public final class RelationshipValue implements TableHash.Hashable {
     private final EntityReader graph;
     private final long number;
 
@@ -74,5 +75,10 @@ public final class RelationshipValue {
     @Override
     public String toString() {
         return "[" + id() + "]";
+    }
+
+    @Override
+    public Object hashedContent() {
+        return number;
     }
 }

@@ -2,12 +2,13 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.TableHash;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An embedding: numbers of single precision. */
-public final class VectorValue implements HeapSize {
+public final class VectorValue implements HeapSize, TableHash.Hashable {
     private final float[] elements;
     private final long computedBy;
 
@@ -75,5 +76,10 @@ public final class VectorValue implements HeapSize {
     @Override
     public long heapBytes() {
         return 40 + (long) Float.BYTES * dimensions();
+    }
+
+    @Override
+    public Object hashedContent() {
+        return elements;
     }
 }

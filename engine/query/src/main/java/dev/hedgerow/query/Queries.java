@@ -28,6 +28,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
@@ -285,7 +286,7 @@ public final class Queries {
     public record WriteAttempt<T>(
             Supplier<Set<String>> read, Set<String> written, Supplier<Optional<T>> commit) {
         public WriteAttempt {
-            written = Set.copyOf(written);
+            written = ValueMap.setOf(written);
         }
 
         /** An attempt with nothing to commit. */

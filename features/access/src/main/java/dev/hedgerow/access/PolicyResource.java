@@ -21,6 +21,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -206,7 +206,8 @@ record PolicyResource(Core core) {
     private static Map<String, Object> parts(Policy policy) {
         var parts = new HashMap<String, Object>();
         policy.groups()
-                .forEach((name, members) -> parts.put("the group " + name, Set.copyOf(members)));
+                .forEach(
+                        (name, members) -> parts.put("the group " + name, ValueMap.setOf(members)));
         policy.rules().forEach(rule -> parts.put("the rule " + rule.grant().rule(), rule));
         policy.newGraphs()
                 .ifPresent(each ->

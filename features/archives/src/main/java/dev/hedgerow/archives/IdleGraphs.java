@@ -4,6 +4,7 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.JsonRecords;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Store;
@@ -69,7 +70,7 @@ final class IdleGraphs {
         now.stream()
                 .filter(graph -> !asleep.contains(graph))
                 .forEach(graph -> core.queries().unload(new GraphId(graph)));
-        asleep = Set.copyOf(now);
+        asleep = ValueMap.setOf(now);
         if (after.isEmpty()) {
             return;
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.kernel.ValueMap;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -13,7 +14,7 @@ public enum AccessLevel {
     private final Set<Privilege> privileges;
 
     AccessLevel(Set<Privilege> privileges) {
-        this.privileges = Set.copyOf(privileges);
+        this.privileges = ValueMap.setOf(privileges);
     }
 
     Set<Privilege> privileges() {

@@ -2,6 +2,7 @@ package dev.hedgerow.core;
 
 import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -119,7 +119,7 @@ public record AccessToken(
         return new Grant(
                 "",
                 privileges,
-                Set.copyOf(scope.graphs().orElseGet(TreeSet::new)),
+                ValueMap.setOf(scope.graphs().orElseGet(TreeSet::new)),
                 // a token that names graphs is restricted, whatever its patterns match
                 scope.graphs().isEmpty()
                         ? Grant.ALL
@@ -127,7 +127,7 @@ public record AccessToken(
                                 .map(each -> each.equals("*") ? "**" : each)
                                 .toList(),
                 scope.branches().map(AccessToken::patterns).orElse(Grant.ALL),
-                Set.copyOf(scope.queries().orElseGet(TreeSet::new)));
+                ValueMap.setOf(scope.queries().orElseGet(TreeSet::new)));
     }
 
     private static List<String> patterns(String prefix) {

@@ -11,6 +11,7 @@ import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class Captions {
     private final Map<NodeKey, String> labels = new HashMap<>();
     private final Map<NodeKey, String> warnings = new HashMap<>();
     private final Map<String, String> shared = new HashMap<>();
-    private final Set<NodeKey> ends = new HashSet<>();
+    private final Set<NodeKey> ends = new LinkedHashSet<>();
     private final Set<NodeKey> ambiguous = new HashSet<>();
 
     /** The properties that have given captions, and the nodes that they name. */

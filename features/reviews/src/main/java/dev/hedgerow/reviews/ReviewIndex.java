@@ -16,6 +16,7 @@ import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +26,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -197,7 +197,7 @@ record ReviewIndex(
                                         .filter(group -> group.title().isPresent())
                                         .map(ChangeGroups.Group::id))
                         .toList();
-        return Set.copyOf(ids).size() == ids.size();
+        return ValueMap.setOf(ids).size() == ids.size();
     }
 
     /** Keeps only what the groups say, for a merge whose rows do not fit. */
@@ -305,7 +305,7 @@ record ReviewIndex(
                                 Failure.LIMIT_EXCEEDED,
                                 "The review has too many rows to select some: change its branch with Cypher"));
         var missing = new HashSet<>(ids);
-        var wanted = Set.copyOf(ids);
+        var wanted = ValueMap.setOf(ids);
         var found = new ArrayList<Row>();
         groups.stream()
                 .filter(group -> wanted.contains(group.id()))

@@ -13,6 +13,7 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.TableHash;
 import dev.hedgerow.schema.EntityType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,7 +37,12 @@ final class NetChanges {
      */
     private record State(Map<String, @Nullable Object> cells, boolean exists) {}
 
-    private record RowId(TableRows table, List<Object> key) {}
+    private record RowId(TableRows table, List<Object> key) {
+        @Override
+        public int hashCode() {
+            return Long.hashCode(TableHash.next(table.hashCode(), TableHash.ofValue(key)));
+        }
+    }
 
     private final GraphView view;
     private final Map<RowId, State> states = new LinkedHashMap<>();

@@ -10,6 +10,7 @@ import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.dynamodb.TableView;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.store.Store;
@@ -61,7 +62,7 @@ record TableConnector(Store store, String table) implements Connector.Followable
                                 "it has no stream with new images",
                                 "enable one, or use the mode 'refresh'"));
             }
-            return tables.stream().allMatch(each -> Set.copyOf(each.key()).equals(key))
+            return tables.stream().allMatch(each -> ValueMap.setOf(each.key()).equals(key))
                             && tenant.stream().allMatch(each -> key.contains(each.column()))
                     ? List.of()
                     : List.of(

@@ -1,5 +1,6 @@
 package dev.hedgerow.connectors;
 
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -94,7 +95,7 @@ public final class KeySpellings {
      * other letters depends on its locale, so a key that differs only in ASCII comes first.
      */
     private Map<List<Object>, List<Object>> irregular(TableMap table) {
-        var spellings = new HashMap<List<Object>, List<Object>>();
+        var spellings = new ValueMap<List<Object>, List<Object>>();
         keys.apply(table)
                 .forEachRemaining(key -> {
                     boolean isRegular =

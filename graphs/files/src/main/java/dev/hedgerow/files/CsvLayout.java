@@ -2,6 +2,7 @@ package dev.hedgerow.files;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -54,8 +55,8 @@ public record CsvLayout(
 
     public CsvLayout {
         targets = Collections.unmodifiableMap(new LinkedHashMap<>(targets));
-        leftOut = Set.copyOf(leftOut);
-        nullWords = Set.copyOf(nullWords);
+        leftOut = ValueMap.setOf(leftOut);
+        nullWords = ValueMap.setOf(nullWords);
     }
 
     /** Whether rows are nodes or edges. */

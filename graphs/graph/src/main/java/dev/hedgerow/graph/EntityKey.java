@@ -1,8 +1,12 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.TableHash;
 import java.util.List;
 
-/** The identity of a node or an edge within its graph. */
+/**
+ * The identity of a node or an edge within its graph. Its hash code has a secret seed, because
+ * callers choose keys, and differs between processes.
+ */
 public sealed interface EntityKey {
     /** The name of the node or edge type. */
     String type();
@@ -19,6 +23,11 @@ public sealed interface EntityKey {
 
         public static NodeKey of(String type, Object... key) {
             return new NodeKey(type, List.of(key));
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(hash(TableHash.ofValue(type), key));
         }
 
         @Override
@@ -42,9 +51,18 @@ public sealed interface EntityKey {
         }
 
         @Override
+        public int hashCode() {
+            return Long.hashCode(hash(hash(hash(TableHash.ofValue(type), from), to), key));
+        }
+
+        @Override
         public String toString() {
             return type + parts(from) + "->" + parts(to) + (key.isEmpty() ? "" : parts(key));
         }
+    }
+
+    private static long hash(long before, List<Object> values) {
+        return TableHash.next(before, TableHash.ofValue(values));
     }
 
     private static String parts(List<Object> values) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
@@ -60,7 +61,7 @@ public record Statement(String text, ReadSet reads) {
             List<Adjacency> adjacencies,
             List<Search> searches) {
         public ReadSet {
-            types = Set.copyOf(types);
+            types = ValueMap.setOf(types);
             entities = List.copyOf(entities);
             adjacencies = List.copyOf(adjacencies);
             searches = List.copyOf(searches);

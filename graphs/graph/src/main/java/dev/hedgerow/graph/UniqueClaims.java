@@ -19,7 +19,7 @@ import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +38,7 @@ public final class UniqueClaims {
     private final Map<Value, Optional<Ref>> holders = new HashMap<>();
 
     /** The values that no entity had at the head when a statement took them. */
-    private final Set<Value> free = new HashSet<>();
+    private final Set<Value> free = new LinkedHashSet<>();
 
     /**
      * The entry of an entity in a unique constraint.

@@ -16,6 +16,7 @@ import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ValueMap;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -224,9 +225,9 @@ public record InputFile(
 
         public TableChoice {
             key = List.copyOf(key);
-            types = Map.copyOf(types);
-            edges = Map.copyOf(edges);
-            references = Map.copyOf(references);
+            types = ValueMap.copyOf(types);
+            edges = ValueMap.copyOf(edges);
+            references = ValueMap.copyOf(references);
         }
 
         /** Without a decision about references. */
@@ -277,9 +278,9 @@ public record InputFile(
     }
 
     public InputFile {
-        targets = Map.copyOf(targets);
-        leftOut = Set.copyOf(leftOut);
-        nulls = Set.copyOf(nulls);
+        targets = ValueMap.copyOf(targets);
+        leftOut = ValueMap.setOf(leftOut);
+        nulls = ValueMap.setOf(nulls);
     }
 
     /** A file in the default dialect. */

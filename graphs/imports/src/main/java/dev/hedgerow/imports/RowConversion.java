@@ -11,6 +11,7 @@ import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import java.io.BufferedOutputStream;
@@ -212,7 +213,7 @@ final class RowConversion {
         ConvertedRows {
             problems = List.copyOf(problems);
             losses = List.copyOf(losses);
-            incomplete = Set.copyOf(incomplete);
+            incomplete = ValueMap.setOf(incomplete);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.TableHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A value of bytes. Two blobs are equal if their bytes are. The array is not copied and must not be
  * modified.
  */
-public record Blob(byte[] bytes) implements HeapSize {
+public record Blob(byte[] bytes) implements HeapSize, TableHash.Hashable {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Blob blob && Arrays.equals(bytes, blob.bytes);
@@ -27,5 +28,10 @@ public record Blob(byte[] bytes) implements HeapSize {
     @Override
     public long heapBytes() {
         return 40L + bytes.length;
+    }
+
+    @Override
+    public Object hashedContent() {
+        return bytes;
     }
 }

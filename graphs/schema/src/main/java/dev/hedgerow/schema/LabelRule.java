@@ -1,11 +1,11 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.search.IndexOptions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -124,7 +124,7 @@ public record LabelRule(
         return List.of(
                 kind.isUnique() ? Kind.RANGE_INDEX : kind,
                 isOfNodes,
-                Set.copyOf(labels()),
+                ValueMap.setOf(labels()),
                 properties);
     }
 

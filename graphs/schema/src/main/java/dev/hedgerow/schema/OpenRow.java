@@ -1,6 +1,7 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.store.Reader.Entry;
 import java.nio.ByteBuffer;
@@ -371,7 +372,7 @@ public record OpenRow(
     public static Optional<String> problemOfNames(
             Collection<String> labels, Collection<String> properties) {
         if (labels.size() > LABELS_MAX
-                || (labels.size() > 1 && Set.copyOf(labels).size() < labels.size())) {
+                || (labels.size() > 1 && ValueMap.setOf(labels).size() < labels.size())) {
             return Optional.of("a node has at most %d labels, each once".formatted(LABELS_MAX));
         }
         for (Collection<String> names : List.of(labels, properties)) {

@@ -2,6 +2,7 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.language.PartNumbers;
 import dev.hedgerow.schema.language.SystemTypes;
 import dev.hedgerow.search.IndexOptions;
@@ -371,8 +372,8 @@ public final class Schema {
         return nodes().stream()
                 .filter(type ->
                         other.find(type.number()).orElse(type) instanceof NodeType then
-                                && !Set.copyOf(then.interfaces())
-                                        .equals(Set.copyOf(type.interfaces())))
+                                && !ValueMap.setOf(then.interfaces())
+                                        .equals(ValueMap.setOf(type.interfaces())))
                 .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.TableHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A value of finite floats. Two vectors are equal if their floats are. The array must not be
  * modified.
  */
-public record Vector(float[] components) implements HeapSize {
+public record Vector(float[] components) implements HeapSize, TableHash.Hashable {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Vector vector && Arrays.equals(components, vector.components);
@@ -27,5 +28,10 @@ public record Vector(float[] components) implements HeapSize {
     @Override
     public long heapBytes() {
         return 40 + (long) Float.BYTES * components.length;
+    }
+
+    @Override
+    public Object hashedContent() {
+        return components;
     }
 }

@@ -1,11 +1,11 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.TableHash;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,9 @@ public final class Tuple implements Comparable<Tuple> {
     private static final Tuple EMPTY = new Tuple(new Object[0]);
 
     private final @Nullable Object[] elements;
+
+    /** Computed on demand, like that of a string. */
+    private int hash;
 
     private Tuple(@Nullable Object[] elements) {
         this.elements = elements;
@@ -190,15 +193,15 @@ public final class Tuple implements Comparable<Tuple> {
         return other instanceof Tuple tuple && Arrays.deepEquals(elements, tuple.elements);
     }
 
+    /** It has a secret seed, because callers choose keys. It differs between processes. */
     @Override
     public int hashCode() {
-        int hash = 1;
-        for (Object element : elements) {
-            hash =
-                    31 * hash
-                            + (element instanceof byte[] bytes
-                                    ? Arrays.hashCode(bytes)
-                                    : Objects.hashCode(element));
+        if (hash == 0) {
+            long all = elements.length;
+            for (Object element : elements) {
+                all = TableHash.next(all, TableHash.ofValue(element));
+            }
+            hash = Long.hashCode(all);
         }
         return hash;
     }

@@ -18,7 +18,10 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.lang.annotation.Annotation;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.NullMarked;
@@ -73,6 +76,28 @@ final class BoundariesTest {
                     .callConstructor(Random.class)
                     .because(
                             "the simulation runs a complete node from one seed; use kernel's Environment");
+
+    @ArchTest
+    static final ArchRule VALUES_OF_CALLERS_ARE_IN_NO_TABLE_WITHOUT_A_BOUND =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(
+                            "dev.hedgerow.schema..",
+                            "dev.hedgerow.files..",
+                            "dev.hedgerow.imports..",
+                            "dev.hedgerow.graph..",
+                            "dev.hedgerow.columns..",
+                            "dev.hedgerow.cypher..",
+                            "dev.hedgerow.query..",
+                            "dev.hedgerow.database..",
+                            "dev.hedgerow.core..",
+                            "dev.hedgerow.reviews..",
+                            "dev.hedgerow.dynamodb..")
+                    .should()
+                    .callMethod(Set.class, "copyOf", Collection.class)
+                    .orShould()
+                    .callMethod(Map.class, "copyOf", Map.class)
+                    .because("they take quadratic time for keys with one hash code; use ValueMap");
 
     @ArchTest
     static final ArchRule EVERY_POOL_OF_THE_HEAP_IS_IN_ITS_BUDGET =

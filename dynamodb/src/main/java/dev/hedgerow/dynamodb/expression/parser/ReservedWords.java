@@ -1,5 +1,6 @@
 package dev.hedgerow.dynamodb.expression.parser;
 
+import dev.hedgerow.kernel.ValueMap;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -20,7 +21,7 @@ public final class ReservedWords {
                     new String(
                             Objects.requireNonNull(in, "reserved-words.txt").readAllBytes(),
                             StandardCharsets.UTF_8);
-            return Set.copyOf(text.lines().toList());
+            return ValueMap.setOf(text.lines().toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.chunk;
 
 import dev.hedgerow.cypher.TextCodes;
+import dev.hedgerow.kernel.TableHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -75,7 +76,7 @@ public final class Dictionary implements TextCodes {
     }
 
     private int place(int[] table, byte[] utf8, int from, int to) {
-        int place = Hashes.text(utf8, from, to) & table.length - 1;
+        int place = (int) TableHash.of(utf8, from, to) & table.length - 1;
         while (table[place] != 0) {
             byte[] word = words.utf8[table[place] - 1];
             if (Arrays.equals(word, 0, word.length, utf8, from, to)) {

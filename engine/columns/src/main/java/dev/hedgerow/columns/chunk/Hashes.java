@@ -10,15 +10,6 @@ import java.util.List;
 public final class Hashes {
     private Hashes() {}
 
-    /** The hash of a text in UTF-8. */
-    public static int text(byte[] utf8, int from, int to) {
-        int hash = 1;
-        for (int i = from; i < to; i++) {
-            hash = 31 * hash + utf8[i];
-        }
-        return mix(hash);
-    }
-
     /** Mixes 64 bits, with the finalizer of SplitMix64 (Steele et al., OOPSLA 2014). */
     public static long wide(long value) {
         long mixed = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
@@ -45,10 +36,5 @@ public final class Hashes {
         }
         byte[] utf8 = value.toString().getBytes(StandardCharsets.UTF_8);
         return secret.hash(utf8, 0, utf8.length);
-    }
-
-    private static int mix(int hash) {
-        int mixed = hash * 0x9E3779B9;
-        return mixed ^ mixed >>> 15;
     }
 }

@@ -6,6 +6,8 @@ import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.TableHash;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import java.util.AbstractSet;
@@ -54,7 +56,12 @@ final class OpenReadLog {
         }
     }
 
-    private record Searched(String label, String property) {}
+    private record Searched(String label, String property) {
+        @Override
+        public int hashCode() {
+            return Long.hashCode(TableHash.ofValue(List.of(label, property)));
+        }
+    }
 
     private record Sought(NavigableSet<Object> points, Set<ValueRange> ranges) {
         boolean contains(Object value) {
@@ -181,7 +188,7 @@ final class OpenReadLog {
     private ReadSet.Search selection(boolean ofNodes) {
         OpenTable table = base.table(ofNodes);
         Reads reads = of(ofNodes);
-        var scopes = new LinkedHashSet<List<String>>();
+        Set<List<String>> scopes = ValueMap.newSet();
         reads.labels.forEach(label -> scopes.add(label.equals(ANY) ? List.of() : List.of(label)));
         if (ofNodes) {
             searches.forEach((searched, sought) -> scopes.addAll(scopes(searched, sought)));

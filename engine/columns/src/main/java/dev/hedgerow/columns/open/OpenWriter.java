@@ -5,12 +5,12 @@ import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +35,7 @@ final class OpenWriter implements GraphWriter {
     private @Nullable String incarnation;
 
     /** The identities with that incarnation, which the entities of a statement share. */
-    private final Map<List<String>, List<String>> incarnated = new HashMap<>();
+    private final Map<List<String>, List<String>> incarnated = new ValueMap<>();
 
     private Runnable check = () -> {};
     private boolean assigns = true;

@@ -1,6 +1,6 @@
 package dev.hedgerow.columns.table;
 
-import java.util.HashMap;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +12,7 @@ public final class EdgeFinder {
     private static final int SEARCHED_MAX = 256;
 
     private final EdgeTable table;
-    private final Map<List<Integer>, Map<List<Object>, Integer>> parallel = new HashMap<>();
+    private final Map<List<Integer>, Map<List<Object>, Integer>> parallel = new ValueMap<>();
 
     public EdgeFinder(EdgeTable table) {
         this.table = table;
@@ -33,7 +33,7 @@ public final class EdgeFinder {
     }
 
     private Map<List<Object>, Integer> between(int source, int target) {
-        var rows = new HashMap<List<Object>, Integer>();
+        var rows = new ValueMap<List<Object>, Integer>();
         var _ =
                 table.find(
                         source,

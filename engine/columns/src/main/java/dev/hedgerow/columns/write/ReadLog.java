@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +29,7 @@ final class ReadLog {
 
     private final GraphTables base;
     private final Set<String> types = new HashSet<>();
-    private final Set<EntityKey.NodeKey> absent = new HashSet<>();
+    private final Set<EntityKey.NodeKey> absent = new LinkedHashSet<>();
     private final Map<List<Integer>, SoughtValues> searches = new LinkedHashMap<>();
     private final BitSet[] nodes;
     private final BitSet[] relationships;

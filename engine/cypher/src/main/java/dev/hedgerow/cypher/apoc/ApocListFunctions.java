@@ -16,14 +16,14 @@ import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.Properties;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,7 +277,7 @@ final class ApocListFunctions {
             @Nullable Object list, @Nullable Object others, boolean among, CallContext context) {
         Budget budget = context.budget();
         budget.admit(48L * elements(others).size());
-        var keys = new HashSet<Object>();
+        Set<Object> keys = ValueMap.newSet();
         for (Object each : elements(others)) {
             budget.step();
             keys.add(GroupKey.of(each, budget));
@@ -309,7 +309,7 @@ final class ApocListFunctions {
 
     private static Collection<Occurrences> counted(List<?> list, CallContext context) {
         context.budget().admit(96L * list.size());
-        var counts = new LinkedHashMap<Object, Occurrences>();
+        var counts = new ValueMap<Object, Occurrences>();
         for (Object each : list) {
             context.budget().step();
             counts.merge(

@@ -10,8 +10,8 @@ import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.update.PropertyMaps;
 import dev.hedgerow.cypher.value.Properties;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -124,7 +124,7 @@ final class NodeMerge {
 
     /** Of the relationships with one type and the same ends, the newest stays, as in APOC. */
     private void mergeParallel(List<Adjacency.Hop> hops) {
-        var kept = new HashMap<List<Object>, RelationshipValue>();
+        var kept = new ValueMap<List<Object>, RelationshipValue>();
         for (RelationshipValue each :
                 hops.stream()
                         .map(Adjacency.Hop::relationship)
@@ -197,7 +197,7 @@ final class NodeMerge {
     }
 
     private Object combined(Object first, Object second) {
-        var all = new LinkedHashSet<Object>();
+        Set<Object> all = ValueMap.newSet();
         for (Object each : List.of(first, second)) {
             call.budget().visit(each);
             all.addAll(each instanceof List<?> list ? list : List.of(each));

@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -204,7 +205,11 @@ public final class CountedWriter implements GraphWriter {
     public long mergeRelationship(
             String type, long source, long target, Map<String, Object> properties) {
         // the ends are a set, because an undirected pattern matches both directions
-        addMerged(List.of(type, Set.copyOf(List.of(end(source), end(target))), stored(properties)));
+        addMerged(
+                List.of(
+                        type,
+                        ValueMap.setOf(List.of(end(source), end(target))),
+                        stored(properties)));
         return createdRelationship(
                 writer.mergeRelationship(type, source, target, properties), properties);
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.execution;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.Reservation;
+import dev.hedgerow.kernel.TableHash;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -38,7 +39,7 @@ public final class Overflow {
 
     /** Takes over a row. */
     public void add(@Nullable Object[] row) {
-        row[0] = (long) key(row).hashCode();
+        row[0] = TableHash.ofValue(key(row));
         row[1] = count++;
         byHash.add(row);
     }

@@ -13,12 +13,13 @@ import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of lists, some of which accept texts and maps too. */
@@ -143,7 +144,7 @@ public final class ListFunctions {
 
     public static Object distinct(List<?> list, Budget budget) {
         budget.admit(48L * list.size());
-        var seen = new HashSet<Object>();
+        Set<Object> seen = ValueMap.newSet();
         var distinct = new ListValue();
         for (Object each : list) {
             budget.step();

@@ -17,6 +17,7 @@ import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.TableHash;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
@@ -126,7 +127,7 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
             try {
                 Object value = expression.evaluator().value(execution, batch, row);
                 Object key = value == null ? null : GroupKey.of(value, execution.budget());
-                return key == null || key instanceof Long ? key : (Object) (long) key.hashCode();
+                return key == null || key instanceof Long ? key : (Object) TableHash.ofValue(key);
             } catch (HedgerowException e) {
                 Conditions.requireOfValue(e);
                 return FAILED;

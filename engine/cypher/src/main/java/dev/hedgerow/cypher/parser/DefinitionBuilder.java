@@ -15,10 +15,10 @@ import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.value.CypherType;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.search.IndexOptions;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -294,7 +294,7 @@ final class DefinitionBuilder {
                         .toList();
 
         if (mayBeComposite
-                ? Set.copyOf(properties).size() < properties.size()
+                ? ValueMap.setOf(properties).size() < properties.size()
                 : properties.size() > 1) {
             throw CypherError.UNEXPECTED_SYNTAX.at(
                     SourcePositions.of(list),

@@ -27,12 +27,12 @@ import dev.hedgerow.cypher.path.Repeat;
 import dev.hedgerow.cypher.path.SelectPaths;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -218,7 +218,7 @@ final class PathPlanner {
         return new CompiledExpression(
                 (execution, batch, row) ->
                         path.evaluator().value(execution, batch, row) instanceof PathValue found
-                                && Set.copyOf(found.nodes()).size() == found.nodes().size(),
+                                && ValueMap.setOf(found.nodes()).size() == found.nodes().size(),
                 path.reads(),
                 "acyclic");
     }

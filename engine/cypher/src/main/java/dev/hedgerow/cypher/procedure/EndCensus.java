@@ -2,7 +2,7 @@ package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
-import java.util.LinkedHashSet;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +18,7 @@ public final class EndCensus {
 
     private final Map<String, Long> sources = new TreeMap<>();
     private final Map<String, Long> targets = new TreeMap<>();
-    private final Set<List<String>> pairs = new LinkedHashSet<>();
+    private final Set<List<String>> pairs = ValueMap.newSet();
     private long count;
 
     private EndCensus() {}

@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class PropertyCensus {
     public static Map<List<String>, PropertyCensus> ofNodes(
             Call call, Function<Object, String> typeName) {
         GraphData graph = call.graph();
-        var all = new LinkedHashMap<List<String>, PropertyCensus>();
+        var all = new ValueMap<List<String>, PropertyCensus>();
         call.read(graph.nodes(_ -> true).scan())
                 .forEach(node ->
                         all.computeIfAbsent(
@@ -57,7 +58,7 @@ public final class PropertyCensus {
     public static <K> Map<K, PropertyCensus> ofRelationships(
             Call call, LongFunction<K> group, Function<Object, String> typeName) {
         GraphData graph = call.graph();
-        var all = new LinkedHashMap<K, PropertyCensus>();
+        var all = new ValueMap<K, PropertyCensus>();
         call.read(graph.relationships(_ -> true).scan())
                 .forEach(each ->
                         all.computeIfAbsent(

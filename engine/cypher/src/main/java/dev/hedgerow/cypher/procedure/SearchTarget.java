@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.search.IndexDefinition;
 import dev.hedgerow.search.IndexOptions;
 import dev.hedgerow.search.Population;
@@ -16,7 +17,6 @@ import dev.hedgerow.search.TextQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -96,7 +96,7 @@ record SearchTarget(Call call, IndexDefinition index, List<String> properties) {
         for (SchemaRule rule : call.graph().vocabulary().rules()) {
             if (rule.kind() == kind
                     && rule.isOfNodes() == isOfNodes
-                    && Set.copyOf(rule.labels()).equals(Set.copyOf(labels))
+                    && ValueMap.setOf(rule.labels()).equals(ValueMap.setOf(labels))
                     && rule.properties().containsAll(properties)
                     && (wanted.isEmpty() || wanted.equals(rule.options().setting(setting)))) {
                 return new SearchTarget(call, of(call, rule).index, properties);

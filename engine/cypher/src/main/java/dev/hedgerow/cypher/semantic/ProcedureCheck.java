@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedure.Field;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.procedure.SearchProcedures;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -112,7 +113,7 @@ final class ProcedureCheck {
 
     /** The modes of the procedures that were checked. */
     Set<Procedure.Mode> modes() {
-        return Set.copyOf(modes);
+        return ValueMap.setOf(modes);
     }
 
     boolean has(Procedure.Mode mode, Clause clause) {

@@ -13,6 +13,7 @@ import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -142,7 +143,7 @@ public final class QueryAnalyzer {
             checkBatches(part, place == Place.QUERY && query.parts().size() == 1);
             Variables variables = outer.apply(part).copy();
             List<String> returned = part(part, variables, place);
-            if (columns != null && !Set.copyOf(columns).equals(Set.copyOf(returned))) {
+            if (columns != null && !ValueMap.setOf(columns).equals(ValueMap.setOf(returned))) {
                 throw CypherError.DIFFERENT_COLUMNS_IN_UNION.at(
                         Position.START,
                         "All parts of a UNION need the same columns: %s and %s."

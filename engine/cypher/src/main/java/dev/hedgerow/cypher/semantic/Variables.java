@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class Variables {
 
     /** The variables of a subquery that imports all of these. */
     Variables imported() {
-        return new Variables(new LinkedHashMap<>(types), Set.copyOf(types.keySet()));
+        return new Variables(new LinkedHashMap<>(types), ValueMap.setOf(types.keySet()));
     }
 
     /** The variables for an importing {@code WITH}, after which a projection can drop them. */

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.SchemaRules;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +100,7 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
     private static boolean isOnSame(LabelRule one, LabelRule other) {
         return one.isOfNodes() == other.isOfNodes()
                 && one.properties().equals(other.properties())
-                && Set.copyOf(one.labels()).equals(Set.copyOf(other.labels()));
+                && ValueMap.setOf(one.labels()).equals(ValueMap.setOf(other.labels()));
     }
 
     private boolean add(LabelRule rule, List<LabelRule> rules) {

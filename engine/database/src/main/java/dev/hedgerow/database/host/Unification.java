@@ -19,6 +19,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
@@ -264,7 +265,7 @@ final class Unification {
      * one could have that id.
      */
     private void moveRelationships() {
-        var identities = new HashSet<List<Object>>();
+        Set<List<Object>> identities = ValueMap.newSet();
         for (Edge edge : edges.values()) {
             List<UUID> ends =
                     Stream.of(edge.from(), edge.to())

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -74,7 +75,7 @@ public final class WriteTurns {
         private final Set<String> types;
 
         Turn(Set<String> types) {
-            this.types = Set.copyOf(types);
+            this.types = ValueMap.setOf(types);
         }
     }
 

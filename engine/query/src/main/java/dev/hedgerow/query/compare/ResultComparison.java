@@ -1,13 +1,14 @@
 package dev.hedgerow.query.compare;
 
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.query.Comparison.ChangedRow;
 import dev.hedgerow.query.Comparison.Counts;
 import dev.hedgerow.query.Comparison.Difference;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ public final class ResultComparison {
         if (!removed.isEmpty() && !added.isEmpty()) {
             int columns = keyColumns(before, after);
             if (columns >= 0) {
-                Map<List<@Nullable Object>, Integer> byKey = new HashMap<>();
+                Map<List<@Nullable Object>, Integer> byKey = new ValueMap<>();
                 removed.forEach(row -> byKey.put(key(before.get(row), columns), row));
                 var rest = new ArrayList<Integer>();
                 for (int row : added) {
@@ -84,7 +85,7 @@ public final class ResultComparison {
 
     /** The rows that the other result does not have, or not as often. */
     private static List<Integer> without(List<RowContent> rows, List<RowContent> other) {
-        Map<List<@Nullable Object>, Integer> counts = new HashMap<>();
+        Map<List<@Nullable Object>, Integer> counts = new ValueMap<>();
         other.forEach(row -> counts.merge(row.values(), 1, Integer::sum));
         var rest = new ArrayList<Integer>();
         for (int i = 0; i < rows.size(); i++) {
@@ -111,7 +112,7 @@ public final class ResultComparison {
     }
 
     private static boolean identifies(List<RowContent> rows, int columns) {
-        var keys = new HashSet<List<@Nullable Object>>();
+        Set<List<@Nullable Object>> keys = ValueMap.newSet();
         return rows.stream().allMatch(row -> keys.add(key(row, columns)));
     }
 

@@ -3,13 +3,13 @@ package dev.hedgerow.query.compare;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.kernel.TableHash;
 import dev.hedgerow.schema.Blob;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,8 @@ record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values
         static Entity of(String id, Supplier<Map<String, Object>> stored, boolean whole) {
             Supplier<Map<String, Object>> content =
                     whole ? () -> properties(stored.get()) : Map::of;
-            return new Entity(id, content, Objects.hash(id, content.get()));
+            return new Entity(
+                    id, content, Long.hashCode(TableHash.ofValue(List.of(id, content.get()))));
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
@@ -143,7 +144,7 @@ final class WriteSet {
 
     /** The names of the types that change. */
     Set<String> types() {
-        return Set.copyOf(types);
+        return ValueMap.setOf(types);
     }
 
     /**

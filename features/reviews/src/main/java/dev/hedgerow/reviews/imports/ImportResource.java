@@ -38,6 +38,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -360,7 +361,7 @@ public final class ImportResource {
                 path,
                 targets,
                 leftOut,
-                Set.copyOf(all.nulls().orElse(List.of())),
+                ValueMap.setOf(all.nulls().orElse(List.of())),
                 all.decimalMark().map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
                 table.withReferences(references),
                 dialect(choice),

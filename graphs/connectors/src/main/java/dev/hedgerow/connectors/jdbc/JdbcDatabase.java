@@ -5,6 +5,7 @@ import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.connectors.mapper.Declarations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.ValueType;
 import java.sql.Connection;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -164,7 +164,7 @@ public final class JdbcDatabase implements Database {
         for (var each : byTargetColumn.entrySet()) {
             Dialect.Relation target = each.getKey().target();
             List<String> key = key(connection, target);
-            if (each.getValue().keySet().equals(Set.copyOf(key))) {
+            if (each.getValue().keySet().equals(ValueMap.setOf(key))) {
                 keys.add(
                         new TableMap.ForeignKey(
                                 key.stream()

@@ -6,6 +6,7 @@ import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,7 +123,7 @@ public final class DirectMapper {
                 && keys.stream()
                         .flatMap(key -> key.columns().stream())
                         .collect(Collectors.toSet())
-                        .equals(Set.copyOf(table.key()))
+                        .equals(ValueMap.setOf(table.key()))
                 && keys.stream().allMatch(key -> key.columns().size() < table.key().size())
                 && tables.values().stream()
                         .flatMap(other -> other.foreignKeys().stream())

@@ -4,6 +4,7 @@ import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.kernel.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -70,7 +71,7 @@ final class MappingRules {
                                 && table.ends().stream()
                                         .flatMap(end -> end.columns().stream())
                                         .collect(Collectors.toSet())
-                                        .equals(Set.copyOf(table.key()))),
+                                        .equals(ValueMap.setOf(table.key()))),
                 table,
                 "an edge type has two 'ends' whose columns are its key, and no 'references'",
                 "map the table to a node type");

@@ -3,6 +3,7 @@ package dev.hedgerow.connectors.postgres;
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -77,7 +78,8 @@ final class PgOutput {
 
     private ChangeLog.Entry commit(long commit, long end) {
         var entry =
-                new ChangeLog.Entry(commit, List.copyOf(changes), Map.copyOf(invalidated), bytes);
+                new ChangeLog.Entry(
+                        commit, List.copyOf(changes), ValueMap.copyOf(invalidated), bytes);
         changes.clear();
         invalidated.clear();
         bytes = 0;

@@ -5,6 +5,7 @@ import dev.hedgerow.files.Gexf;
 import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.kernel.ValueMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public final class GexfSource extends XmlSource {
     private static final int DECLARED_CHARACTERS_MAX = 1 << 20;
 
     /** By class and id. */
-    private final Map<List<String>, Attribute> declared = new LinkedHashMap<>();
+    private final Map<List<String>, Attribute> declared = new ValueMap<>();
 
     private long declaredCharacters;
     private String domain = "";

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -273,7 +273,8 @@ final class ThreeWayMerge {
         Object base = row.base() == null ? null : row.base().get(OpenRow.LABELS);
         List<String> merged =
                 JoinedRow.UNSETTLED.equals(base)
-                                && !Set.copyOf(our.labels()).equals(Set.copyOf(their.labels()))
+                                && !ValueMap.setOf(our.labels())
+                                        .equals(ValueMap.setOf(their.labels()))
                         ? OpenRow.names(
                                 settle(
                                         row,

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
@@ -58,7 +59,7 @@ final class LabelConflicts {
      */
     static void write(Transaction tx, BranchKeys space, TypeRowCodec rows, ChangeSet changeSet) {
         var labels = new LinkedHashSet<String>();
-        var values = new LinkedHashSet<List<String>>();
+        Set<List<String>> values = ValueMap.newSet();
         for (ChangeSet.StagedEntity entry : changeSet.all()) {
             if (entry.ref().type() == rows.type().number() && entry.isChanged()) {
                 OpenRow before = row(entry.before());

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +55,7 @@ public final class ReadCheck {
     private final CommitTimestamp at;
     private final RowMapper rowMapper;
     private final Map<Integer, EntityType> types = new HashMap<>();
-    private final Set<Ref> entities = new HashSet<>();
+    private final Set<Ref> entities = new LinkedHashSet<>();
     private final Set<Adjacency> adjacencies = new HashSet<>();
 
     private final Map<Integer, List<ReadSet.Search>> searches = new LinkedHashMap<>();

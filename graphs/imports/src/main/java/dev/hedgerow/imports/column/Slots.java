@@ -1,6 +1,7 @@
 package dev.hedgerow.imports.column;
 
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.TableHash;
 import java.nio.LongBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +66,16 @@ final class Slots {
      * two.
      */
     long find(long hash) {
-        long slot = hash & (length - 1);
+        long slot = first(hash);
         for (long found = get(slot); found != 0 && found != hash; found = get(slot)) {
             slot = (slot + 1) & (length - 1);
         }
         return slot;
+    }
+
+    /** The hashes of cells have no seed, so a file could choose their low bits. */
+    private long first(long hash) {
+        return TableHash.of(hash) & (length - 1);
     }
 
     /**
@@ -80,7 +86,7 @@ final class Slots {
         if (array == null) {
             long sum = 0;
             for (long hash : hashes) {
-                sum += get(hash & (length - 1));
+                sum += get(first(hash));
             }
             prefetched += sum;
         }

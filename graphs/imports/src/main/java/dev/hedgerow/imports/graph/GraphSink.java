@@ -11,6 +11,7 @@ import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
@@ -342,7 +343,7 @@ public final class GraphSink implements AutoCloseable {
     /** The two passes over a partition. */
     private final class Partition {
         private final Set<String> known = new HashSet<>();
-        private final Set<List<String>> triples = new HashSet<>();
+        private final Set<List<String>> triples = ValueMap.newSet();
         private final Map<String, Map<String, Set<Object>>> attributes = new HashMap<>();
         private long bytes;
 
@@ -370,7 +371,7 @@ public final class GraphSink implements AutoCloseable {
                         .forEach((name, value) ->
                                 attributes
                                         .computeIfAbsent(entry.id(), _ -> new HashMap<>())
-                                        .computeIfAbsent(name, _ -> new LinkedHashSet<>())
+                                        .computeIfAbsent(name, _ -> ValueMap.newSet())
                                         .add(value));
             }
         }

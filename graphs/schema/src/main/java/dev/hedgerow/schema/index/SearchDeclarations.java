@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.index;
 
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.LabelRule;
@@ -9,7 +10,6 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.search.IndexOptions;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class SearchDeclarations {
         if (schema.isOpen()) {
             return schema.labelRules().stream().filter(rule -> rule.kind().isSearch()).toList();
         }
-        var indexes = new LinkedHashMap<List<Object>, LabelRule>();
+        var indexes = new ValueMap<List<Object>, LabelRule>();
         Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
                 .flatMap(type ->
                         type.shape().indexes().stream()

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema.language;
 
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.LabelRule.Kind;
 import dev.hedgerow.schema.OpenValues;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ final class OpenCompiler {
     private final Problems problems;
     private final AnnotationParser marks;
     private final Map<String, LabelRule> rules = new LinkedHashMap<>();
-    private final Map<List<Object>, LabelRule> bySubject = new HashMap<>();
+    private final Map<List<Object>, LabelRule> bySubject = new ValueMap<>();
 
     private boolean isOfNodes;
     private String label = "";
@@ -216,7 +216,7 @@ final class OpenCompiler {
         boolean fits =
                 !properties.isEmpty()
                         && properties.size() <= max
-                        && Set.copyOf(properties).size() == properties.size();
+                        && ValueMap.setOf(properties).size() == properties.size();
         if (!fits) {
             problems.report(
                     mark.name(), "the %s needs 1 to %d different properties".formatted(kind, max));

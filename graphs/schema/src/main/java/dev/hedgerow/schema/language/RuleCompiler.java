@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.language;
 
 import dev.hedgerow.kernel.RegularExpression;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Constraint.Columns;
 import dev.hedgerow.schema.Property;
@@ -13,7 +14,6 @@ import dev.hedgerow.search.IndexOptions;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class RuleCompiler {
     private final ColumnsCompiler columns;
     private final Patterns patterns;
     private final List<Constraint> constraints = new ArrayList<>();
-    private final Set<Object> distinct = new HashSet<>();
+    private final Set<Object> distinct = ValueMap.newSet();
     private @Nullable Token keyAt;
     private List<Integer> key = List.of();
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge.value;
 
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.Property.MergePolicy;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -9,8 +10,8 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a merge policy to two values that differ from each other and from the base. */
@@ -29,7 +30,7 @@ public final class MergedValue {
     }
 
     private static @Nullable Object union(@Nullable Object ours, @Nullable Object theirs) {
-        var all = new LinkedHashSet<Object>();
+        Set<Object> all = ValueMap.newSet();
         for (Object side : new @Nullable Object[] {ours, theirs}) {
             if (side instanceof List<?> list) {
                 all.addAll(list);
