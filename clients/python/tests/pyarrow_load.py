@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pyarrow
+import pyarrow.compute
 import pyarrow.csv
 import pyarrow.parquet
 
@@ -22,7 +23,7 @@ import hedgerow
 SEED = 67
 SCHEMA = """node Fact {
     id: Uuid @key  n: I64?  text: String?  day: Date?  at: DateTime?  coarse: DateTime?
-    x: F64?  y: F32?  price: Decimal(9,2)?  ok: Bool?  vector: Vector(4)?
+    x: F64?  y: F32?  price: Decimal(9,2)?  ok: Bool?  vector: Vector(4)?  local: DateTime?
 }"""
 
 
@@ -36,6 +37,7 @@ def facts(rows: int) -> pyarrow.Table:
         "day": (pyarrow.date32(), lambda: dice.randint(-700_000, 2_900_000)),
         "at": (pyarrow.timestamp("us", "UTC"), lambda: dice.randint(-(2**55), 2**57)),
         "coarse": (pyarrow.timestamp("ms", "UTC"), lambda: dice.randint(-(2**40), 2**42)),
+        "local": (pyarrow.timestamp("us"), lambda: dice.randint(-(2**55), 2**57)),
         "x": (pyarrow.float64(), lambda: dice.gauss(0, 1) * 10.0 ** dice.randint(-200, 9)),
         "y": (pyarrow.float32(), lambda: dice.gauss(0, 100)),
         "price": (pyarrow.decimal128(9, 2), lambda: decimal.Decimal(dice.randrange(10**9)) / 100),
@@ -60,13 +62,16 @@ def main(launcher: str, data: str, folder: Path, rows: int) -> None:
             graph = db.create_graph(f"facts-{kind}-{rows}", SCHEMA)
             mapping = f"Fact={folder}/facts.{kind}"
             load = [launcher, "--data", data, "load", graph.name, "--node", mapping]
-            subprocess.run(load, check=True)
+            subprocess.run([*load, "--zone", "+02:00"], check=True)
             graph.export(folder / kind, format="parquet")
             found = pyarrow.parquet.read_table(folder / kind / "nodes" / "Fact")
             for name in table.column_names:
                 values = found[name].to_pylist()
                 values = [str(each) for each in values] if name == "id" else values
-                assert values == table[name].to_pylist(), f"{name} of {kind}"
+                given = table[name]
+                if name == "local":
+                    given = pyarrow.compute.assume_timezone(given, "Etc/GMT-2")
+                assert values == given.to_pylist(), f"{name} of {kind}"
 
 
 main(sys.argv[1], sys.argv[2], Path(sys.argv[3]), int(sys.argv[4]))

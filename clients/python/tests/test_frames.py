@@ -283,3 +283,42 @@ def test_stored_query_takes_a_frame(shop: Graph) -> None:
     shop.stored.save("echo", "RETURN $rows AS rows", {"rows": "Json"})
 
     assert shop.run("echo", {"rows": pandas.DataFrame({"n": [1]})}).scalar() == [{"n": 1}]
+
+
+def test_each_type_is_kept_or_refused_or_converted_as_the_guide_says(node: Node) -> None:
+    _run_with_pyarrow(Path(__file__).with_name("pyarrow_types.py"), node.data)
+
+
+def test_open_graph_keeps_decimal_keys_apart(db: hedgerow.Client) -> None:
+    graph = new(db)
+    keys = [1_800_000_000_000_000_000 + i for i in range(3)]
+    for _ in range(2):
+        graph.load({"Post": [{"id": Decimal(key)} for key in keys]})
+    assert graph.query("MATCH (p:Post) RETURN p.id AS id ORDER BY id").column("id") == keys
+    for value in (Decimal(2**63), Decimal("0.1234567890123456789"), [Decimal(keys[1]), 0.5]):
+        with pytest.raises(hedgerow.QueryError, match="cannot be the decimal"):
+            graph.query("MERGE (:Post {id: $id})", {"id": value})
+
+
+def test_zone_of_a_load_gives_local_times_their_instants(db: hedgerow.Client) -> None:
+    graph = new(
+        db,
+        "node Day { at: DateTime @key  text: String?  more: [DateTime]? }\nedge NEXT: Day -> Day",
+    )
+    winter, summer = datetime(2026, 1, 1), datetime(2026, 7, 1)
+    days = pandas.DataFrame({"at": [winter, summer], "text": ["2026-01-01T00:00:00", None]})
+    edges = [{"from": winter, "to": summer}]
+    graph.load({"Day": days}, {"NEXT": edges}, zone="Europe/Berlin")
+    graph.load({"Day": [{"at": winter, "more": [summer]}]}, zone="Europe/Berlin")
+    first, second = (
+        each.replace(tzinfo=timezone(timedelta(hours=hours)))
+        for each, hours in ((winter, 1), (summer, 2))
+    )
+    found = graph.query("MATCH (a)-->(b) RETURN a.at, a.text, a.more, b.at")
+    assert found[0] == (first, "2026-01-01T00:00:00", [second], second)
+    for skipped_or_repeated in (datetime(2026, 3, 29, 2, 30), datetime(2026, 10, 25, 2, 30)):
+        with pytest.raises(hedgerow.InvalidDataError, match="no offset from UTC"):
+            graph.load({"Day": [{"at": skipped_or_repeated}]}, zone="Europe/Berlin")
+    for target, zone in ((graph, "Mars"), (new(db), "UTC")):
+        with pytest.raises(hedgerow.InvalidRequestError, match="zone"):
+            target.load({"Day": days}, zone=zone)

@@ -73,6 +73,23 @@ def test_no_increment_is_lost(counter: Graph) -> None:
     assert counter.query(VISITS).scalar() == 64
 
 
+def test_transaction_is_repeated_while_a_load_locks_the_branch(
+    counter: Graph, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    refusals = [hedgerow.ConflictError("A bulk load is writing", code="locked")]
+    send = Transport._send_once
+
+    def locked_once(self: Transport, url: str, call: Call) -> Any:
+        if refusals and call.path.endswith("/commit"):
+            raise refusals.pop()
+        return send(self, url, call)
+
+    monkeypatch.setattr(Transport, "_send_once", locked_once)
+    counter.run_transaction(increment)
+    assert not refusals
+    assert counter.query(VISITS).scalar() == 1
+
+
 def test_changed_read_is_a_conflict(counter: Graph) -> None:
     tx = counter.transaction()
     tx.query(VISITS)

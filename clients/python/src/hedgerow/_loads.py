@@ -96,29 +96,45 @@ class Load:
     key: str
 
     def frames(
-        self, nodes: Mapping[str, Frame], edges: Mapping[str, Frame], keys: Mapping[str, str]
+        self,
+        nodes: Mapping[str, Frame],
+        edges: Mapping[str, Frame],
+        keys: Mapping[str, str],
+        zone: str | None,
     ) -> Commit:
         if not nodes and not edges:
             raise _invalid("The load has no rows", "pass nodes or edges")
-        if self.graph._get("schema", at=self.at).get("open"):
+        schema = self.graph._get("schema", at=self.at)
+        if schema.get("open"):
+            if zone is not None:
+                problem = f"The open graph {self.graph.name} keeps times without a zone as they are"
+                raise _invalid(problem, "leave zone out")
             return self._run(self._steps(nodes, edges, keys))
         if keys:
             raise _invalid(f"The schema of {self.graph.name} has the keys", "leave keys out")
-        return self._files(nodes, edges)
+        return self._files(nodes, edges, zone, [*schema["nodes"], *schema["edges"]])
 
-    def _files(self, nodes: Mapping[str, Frame], edges: Mapping[str, Frame]) -> Commit:
+    def _files(
+        self,
+        nodes: Mapping[str, Frame],
+        edges: Mapping[str, Frame],
+        zone: str | None = None,
+        types: Sequence[Mapping[str, Any]] = (),
+    ) -> Commit:
         fields: dict[str, Any] = {
             "on": self.at,
             "mode": self.mode,
             "preview": str(self.preview).lower(),
             **({"message": self.message} if self.message else {}),
+            **({} if zone is None else {"zone": zone}),
         }
         with ExitStack() as stack:
             files: list[tuple[str, IO[bytes]]] = []
             for kind, frames in (("type", nodes), ("edge", edges)):
                 for name, data in frames.items():
                     file = stack.enter_context(tempfile.SpooledTemporaryFile(1 << 24))
-                    fields.setdefault(write_load(kind, name, data, file), []).append(name)
+                    field = write_load(kind, name, data, file, _times(types, name))
+                    fields.setdefault(field, []).append(name)
                     files.append((name, file))
             if not files:
                 raise _invalid("The load has no rows", "pass nodes or edges")
@@ -275,6 +291,13 @@ class Load:
 
 def _invalid(message: str, fix: str = "") -> InvalidRequestError:
     return InvalidRequestError(message, code="invalid_request", fix=fix)
+
+
+def _times(types: Sequence[Mapping[str, Any]], name: str) -> set[str]:
+    """The ``DateTime`` properties of a type, whose name can be ``Source:TYPE:Target``."""
+    parts = name.split(":")
+    own = [each for each in types if each["name"] in (name, parts[len(parts) // 2])]
+    return {p["name"] for each in own for p in each["properties"] if p["type"] == "DateTime"}
 
 
 def _quoted(name: str) -> str:

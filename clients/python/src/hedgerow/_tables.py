@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
 from typing import IO, Any
@@ -20,11 +20,16 @@ _BATCH_ROWS = 4096
 _BATCH_BYTES = 1 << 20
 
 
-def tables(data: Any, dates: Collection[str] = (), packs: bool = True) -> Iterable[Table] | None:
-    """The consecutive parts of a frame. ``None`` if the data is no frame."""
+def tables(
+    data: Any, dates: Collection[str] = (), packs: bool = True, times: Collection[str] = ()
+) -> Iterable[Table] | None:
+    """The consecutive parts of a frame. ``None`` if the data is no frame.
+
+    The columns in ``times`` never count as dates.
+    """
     module = type(data).__module__.partition(".")[0]
     if module == "pandas" and hasattr(data, "itertuples"):
-        return [_of_pandas(data, dates, packs)]
+        return [_of_pandas(data, dates, packs, times)]
     if module == "polars" and (hasattr(data, "collect") or hasattr(data, "iter_rows")):
         columns = data.lazy().collect().get_columns()
         return [{each.name: _polars(each) if packs else each.to_list() for each in columns}]
@@ -72,12 +77,15 @@ def parameter(value: Any, packs: bool) -> Any:
     return encode(list(records(value))) if parts is None else rows_json(whole(parts))
 
 
-def _of_pandas(frame: Any, dates: Collection[str], packs: bool) -> Table:
+def _of_pandas(frame: Any, dates: Collection[str], packs: bool, times: Collection[str]) -> Table:
     """A named index is a column, and missing values are null."""
     if levels := [n for n in frame.index.names if n is not None and n not in frame.columns]:
         frame = frame.reset_index(levels)
     names = _distinct(list(map(str, frame.columns)))
-    return {name: _pandas(frame.iloc[:, at], dates, packs) for at, name in enumerate(names)}
+    return {
+        name: _pandas(frame.iloc[:, at], () if name in times else dates, packs)
+        for at, name in enumerate(names)
+    }
 
 
 def _distinct(names: list[str]) -> list[str]:
@@ -157,6 +165,15 @@ def _arrow(column: Any) -> Column:
         type = "nanos" if kind.unit == "ns" else "micros"
         column = column if type == "nanos" else column.cast(pa.timestamp("us", kind.tz))
         zone = kind.tz and _zone(kind.tz)
+    elif kind == pa.time64("ns"):
+        try:
+            return list(column.cast(pa.time64("us")).to_pylist())
+        except pa.ArrowInvalid as error:
+            raise InvalidRequestError(
+                "A column has times of day that are finer than a microsecond",
+                code="invalid_request",
+                fix="round them, or cast them to strings",
+            ) from error
     else:
         return list(column.to_pylist())
     nulls = bytes(column.is_null().to_pylist()) if column.null_count else b""
@@ -164,7 +181,9 @@ def _arrow(column: Any) -> Column:
     return Packed(type, data, nulls, zone)
 
 
-def write_load(kind: str, name: str, data: Frame, target: IO[bytes]) -> str:
+def write_load(
+    kind: str, name: str, data: Frame, target: IO[bytes], times: Collection[str] = ()
+) -> str:
     """Writes data as a file of a load. Returns the field of the form that names such files.
 
     Args:
@@ -172,8 +191,9 @@ def write_load(kind: str, name: str, data: Frame, target: IO[bytes]) -> str:
         name: The name of the node type or edge type.
         data: A frame, which is sent as columns, or dictionaries, which can differ in their names.
         target: Receives the lines.
+        times: The columns whose local midnights are times, and not dates.
     """
-    parts = tables(data, ALL_UNITS)
+    parts = tables(data, ALL_UNITS, times=times)
     if parts is None:
         for number, row in enumerate(records(data), 1):
             ends = take_ends(name, row) if kind == "edge" else {}
@@ -235,12 +255,12 @@ def take_ends(name: str, columns: dict[str, Any]) -> dict[str, Any]:
 def write_records(name: str, data: Frame, target: IO[bytes]) -> None:
     """Writes data as a JSONL file for an import, one flat object a line."""
     for number, row in enumerate(records(data), 1):
-        target.write(_line(row, f"Row {number} of {name}"))
+        target.write(_line(row, f"Row {number} of {name}", _dump_untyped))
 
 
-def _line(value: Any, what: str) -> bytes:
+def _line(value: Any, what: str, dump: Callable[[Any], str] | None = None) -> bytes:
     try:
-        return f"{_dump(value)}\n".encode()
+        return f"{(dump or _dump)(value)}\n".encode()
     except (TypeError, ValueError) as error:
         is_nan = str(error).startswith("Out of range float")
         raise InvalidRequestError(
@@ -260,7 +280,7 @@ def _json(value: Any) -> Any:
         case Decimal() | UUID() | Duration():
             return str(value)
         case bytes():
-            return encode_bytes(value)
+            return encode(value)
         case timedelta():
             return str(Duration.of(value))
         case Node():
@@ -272,6 +292,12 @@ def _json(value: Any) -> Any:
     return plain(value)
 
 
-_dump = json.JSONEncoder(
-    default=_json, ensure_ascii=False, allow_nan=False, separators=(",", ":")
-).encode
+def _encoder(default: Callable[[Any], Any]) -> Callable[[Any], str]:
+    return json.JSONEncoder(
+        default=default, ensure_ascii=False, allow_nan=False, separators=(",", ":")
+    ).encode
+
+
+_dump = _encoder(_json)
+# An import has no schema yet, and would take tagged bytes for a JSON object.
+_dump_untyped = _encoder(lambda each: encode_bytes(each) if type(each) is bytes else _json(each))

@@ -150,9 +150,9 @@ class Graph:
     ) -> T:
         """Calls a function with a :meth:`transaction`, commits, and returns its result.
 
-        After a conflict or a restart of the node it calls the function again, for at most
-        ``retry_seconds``. So the function should change nothing but the graph. An unknown outcome
-        is raised, and never repeated.
+        After a conflict, a restart of the node, or while a large load locks the branch, it calls
+        the function again, for at most ``retry_seconds``. So the function should change nothing but
+        the graph. An unknown outcome is raised, and never repeated.
         """
         return run_retrying(
             lambda: self.transaction(at=at, message=message, lease=lease), function, retry_seconds
@@ -329,6 +329,7 @@ class Graph:
         at: str = "main",
         mode: Literal["merge", "replace", "insert", "sync"] = "merge",
         keys: Mapping[str, str] | None = None,
+        zone: str | None = None,
         preview: bool = False,
         message: str | None = None,
         progress: bool | None = None,
@@ -352,6 +353,8 @@ class Graph:
                 the rows that the frame lacks.
             keys: In an open graph, the property that identifies the nodes of each label. Default:
                 that of its uniqueness constraint, else ``id``. Nodes without one are only added.
+            zone: In a typed graph, the zone of times that have none, such as ``Europe/Berlin``.
+                Default: such times are refused.
             preview: Whether to return the changes and write nothing.
             message: The message of the commit.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
@@ -364,7 +367,7 @@ class Graph:
                 fix="pass them by name, as in load({'Customer': frame})",
             )
         load = _loads.Load(self, at, mode, preview, message, progress, key or new_key())
-        return load.frames(nodes or {}, edges or {}, keys or {})
+        return load.frames(nodes or {}, edges or {}, keys or {}, zone)
 
     def load_networkx(
         self,

@@ -20,6 +20,7 @@ from .stored import encode_parameters
 T = TypeVar("T")
 
 _CONFLICT = "transaction_conflict"
+_TRANSIENT = (_CONFLICT, "locked")
 _RENEWALS_A_LEASE = 5
 _FIRST_PAUSE = 0.004
 _LONGEST_PAUSE = 1.0
@@ -197,7 +198,7 @@ def run_retrying(
             deadline = deadline or time.monotonic() + seconds
             # The work can have met the conflict of another transaction, also after its own commit.
             is_own = error is transaction._failure
-            if error.code != _CONFLICT or not is_own or time.monotonic() >= deadline:
+            if error.code not in _TRANSIENT or not is_own or time.monotonic() >= deadline:
                 raise
         time.sleep(random.uniform(0, pause))
         pause = min(2 * pause, _LONGEST_PAUSE)

@@ -150,7 +150,8 @@ class Duration:
     @classmethod
     def of(cls, delta: timedelta) -> Duration:
         """The duration of a ``timedelta``, in days, seconds and nanoseconds."""
-        return cls(0, delta.days, delta.seconds, delta.microseconds * 1000)
+        finer = getattr(delta, "nanoseconds", 0)  # a Timedelta of pandas
+        return cls(0, delta.days, delta.seconds, delta.microseconds * 1000 + finer)
 
     def timedelta(self) -> timedelta:
         """The duration as ``timedelta``, to the microsecond. Fails if it has months."""

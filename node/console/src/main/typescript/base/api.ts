@@ -1275,6 +1275,8 @@ export interface LoadForm {
     preview?: boolean;
     /** Words for null in CSV files, separated by commas. An empty field is always null. */
     nulls?: string;
+    /** Of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are refused. */
+    zone?: string;
     /** Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file. */
     node?: string[];
     /** Such as `Route=flights.csv:from=origin,to=destination,flights=count` */
@@ -2358,7 +2360,7 @@ export interface Row {
 
 /** Rows that cannot be loaded as they are, and what happens to them. */
 export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "KEPT_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "POSSIBLE_REFERENCE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "KEPT_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
     /** The names of the files */
     table: string;
     /** The column, or the columns of a key */

@@ -41,6 +41,8 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
                 `${plural(rows, "row")} without a finite number in ${column}, ${some}`,
                 "These values become null.",
             ];
+        case "TRIMMED_KEY":
+            return [`${plural(rows, "row")} with spaces around the key in ${column}, ${some}`, "They are removed."];
         case "POSSIBLE_REFERENCE":
             return [
                 `${column} may refer to ${examples.join(" or ")}`,

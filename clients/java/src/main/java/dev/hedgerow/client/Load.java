@@ -81,13 +81,20 @@ public record Load(
      * @param mode {@code merge}, {@code replace}, {@code insert} or {@code sync}
      * @param nulls words that mean null in CSV files, besides the empty field
      * @param preview whether the node only reports the changes and writes nothing
+     * @param zone of the times without an offset, such as {@code Europe/Berlin}; else they are
+     *     refused
      */
-    public record Options(String mode, List<String> nulls, boolean preview) {
+    public record Options(String mode, List<String> nulls, boolean preview, Optional<String> zone) {
         /** The default options: rows are merged, and only the empty field is null. */
         public static final Options NONE = new Options("merge", List.of(), false);
 
         public Options {
             nulls = List.copyOf(nulls);
+        }
+
+        /** Options without a zone. */
+        public Options(String mode, List<String> nulls, boolean preview) {
+            this(mode, nulls, preview, Optional.empty());
         }
     }
 
@@ -141,7 +148,13 @@ public record Load(
                 BodyPublishers.ofInputStream(() -> open(parts, sent -> listener.sent(sent, total)));
         // the form has the options
         var target =
-                new LoadInGraph(graph, Optional.empty(), Optional.empty(), Optional.empty(), false);
+                new LoadInGraph(
+                        graph,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty());
         HttpRequest.Builder request =
                 transport
                         .withKey(transport.request(RowEndpoints.LOAD, target), key)
@@ -163,6 +176,7 @@ public record Load(
         if (!options.nulls().isEmpty()) {
             parts.add(Part.field("nulls", String.join(",", options.nulls())));
         }
+        options.zone().ifPresent(zone -> parts.add(Part.field("zone", zone)));
         if (options.preview()) {
             parts.add(Part.field("preview", "true"));
         }

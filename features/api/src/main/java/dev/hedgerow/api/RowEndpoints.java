@@ -43,6 +43,8 @@ public interface RowEndpoints {
      * The request of {@link #LOAD}.
      *
      * @param on a branch. Default: {@code main}.
+     * @param zone of the times without an offset, such as {@code Europe/Berlin} or {@code UTC}.
+     *     Default: such times are refused.
      */
     record LoadInGraph(
             String graph,
@@ -52,7 +54,8 @@ public interface RowEndpoints {
                             oneOf = {"merge", "replace", "insert", "sync"},
                             byDefault = "merge")
                     Optional<String> mode,
-            boolean preview) {}
+            boolean preview,
+            Optional<String> zone) {}
 
     /** Reads a node by its key. */
     Endpoint<ShowNodeRequest, FindResult.NodeAt> SHOW_NODE =
@@ -184,6 +187,8 @@ public interface RowEndpoints {
      *
      * @param preview previews the load. Nothing is written.
      * @param nulls words for null in CSV files, separated by commas. An empty field is always null.
+     * @param zone of the times without an offset, such as {@code Europe/Berlin} or {@code UTC}.
+     *     Default: such times are refused.
      * @param node such as {@code Airport=airports.csv}. A name that ends with {@code .parquet} is a
      *     Parquet file.
      * @param edge such as {@code Route=flights.csv:from=origin,to=destination,flights=count}
@@ -202,6 +207,7 @@ public interface RowEndpoints {
                     Optional<String> mode,
             Optional<Boolean> preview,
             Optional<String> nulls,
+            Optional<String> zone,
             Optional<List<String>> node,
             Optional<List<String>> edge,
             Optional<List<String>> rows,

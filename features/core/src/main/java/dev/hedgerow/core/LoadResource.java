@@ -15,6 +15,9 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.schema.Schema;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -30,7 +33,9 @@ public final class LoadResource {
     static final String LOAD_ROWS = "load rows";
 
     private static final Set<String> FIELDS =
-            Set.of("on", "message", "mode", "preview", "nulls", "node", "edge", "rows", "columns");
+            Set.of(
+                    "on", "message", "mode", "preview", "nulls", "zone", "node", "edge", "rows",
+                    "columns");
     private static final long LOAD_BYTES_MAX = 64 << 20;
     private static final int LARGE_LOADS = 4;
     private static final int BUFFER_FACTOR = 4;
@@ -91,10 +96,15 @@ public final class LoadResource {
     private WriteResult load(Call call, LoadInGraph request, Inputs inputs, Progress progress) {
         Principal principal = call.principal();
         var events = new LoadEvents(progress, inputs.sources(), engine.environment().clock());
+        String graph = request.graph();
+        String branch = Parameters.branch(inputs.field("on").or(request::on));
         var load =
                 new Load(
-                        Parameters.branch(inputs.field("on").or(request::on)),
-                        inputs.sources(),
+                        branch,
+                        inputs.field("zone")
+                                .or(request::zone)
+                                .map(zone -> zoned(principal, graph, branch, inputs, zone))
+                                .orElseGet(inputs::sources),
                         inputs.field("message").or(request::message).orElse(""),
                         call.key(),
                         events,
@@ -102,11 +112,31 @@ public final class LoadResource {
                                 .or(request::mode)
                                 .map(LoadResource::mode)
                                 .orElse(LoadRequest.Mode.MERGE));
-        String graph = request.graph();
         boolean preview = inputs.field("preview").map(LoadResource::bool).orElse(request.preview());
         WriteResult result =
                 preview ? preview(principal, graph, load) : load(principal, graph, load);
         return result.withRead(events.rowsRead());
+    }
+
+    private List<RowSource> zoned(
+            Principal principal, String graph, String branch, Inputs inputs, String name) {
+        ZoneId zone;
+        try {
+            zone = ZoneId.of(name);
+        } catch (DateTimeException _) {
+            throw Call.invalid(
+                    "'%.100s' is not a zone: expected a name such as Europe/Berlin or UTC, or an offset such as +02:00"
+                            .formatted(name));
+        }
+        Schema schema = authorizer.commit(principal, LOAD_ROWS, graph, branch).schema(branch);
+        if (schema.isOpen()) {
+            throw Call.invalid(
+                    "The open graph %s keeps times without a zone as they are: leave the zone out"
+                            .formatted(graph));
+        }
+        return inputs.sources().stream()
+                .<RowSource>map(each -> new LocalTimes(each, schema, zone))
+                .toList();
     }
 
     /** Loads inputs as one atomic commit. */
@@ -282,7 +312,7 @@ public final class LoadResource {
             for (String name : form.names()) {
                 if (!FIELDS.contains(name)) {
                     throw Call.invalid(
-                            "The form has no field '%s': fields are on, message, mode, preview, nulls, node, edge, rows, columns, file"
+                            "The form has no field '%s': fields are on, message, mode, preview, nulls, zone, node, edge, rows, columns, file"
                                     .formatted(name));
                 }
             }

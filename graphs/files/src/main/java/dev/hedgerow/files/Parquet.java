@@ -10,9 +10,9 @@ import java.util.Map;
 /**
  * Parquet files with any compression but LZO. Each row becomes a node row of the type {@link
  * JsonObjects#TYPE} with the columns as values. Dates, times and intervals become ISO 8601 text,
- * bytes become base64, and nested columns become lists and maps. Numbers are exact: {@code Long},
- * {@code BigInteger} or {@code BigDecimal}. Only negative zero, NaN and the infinities are a {@code
- * Double}.
+ * local times count as UTC, bytes become base64, and nested columns become lists and maps. Numbers
+ * are exact: {@code Long}, {@code BigInteger} or {@code BigDecimal}. Only negative zero, NaN and
+ * the infinities are a {@code Double}.
  */
 public final class Parquet {
     private Parquet() {}
@@ -25,7 +25,7 @@ public final class Parquet {
      *     RowSource#next}; those of the memory
      */
     public static RowSource open(Path file, ResourceAccount memory) {
-        return new ParquetSource(file, file.toString(), memory);
+        return new ParquetSource(file, file.toString(), memory, false);
     }
 
     /** Whether the name of a file is that of this format. */
@@ -34,8 +34,9 @@ public final class Parquet {
     }
 
     /**
-     * Like {@link #open}, with a mapping as for CSV. The file is opened for its first row, within
-     * the account that is {@linkplain ResourceAccount#current current} then.
+     * Like {@link #open}, with a mapping as for CSV, and without guesses: a local time has no
+     * offset, and bytes are a map from {@code $bytes} to their base64. The file is opened for its
+     * first row, within the account that is {@linkplain ResourceAccount#current current} then.
      *
      * @param content has the bytes of the mapping's file
      */
@@ -48,7 +49,7 @@ public final class Parquet {
      * language.
      */
     public static Map<String, String> declaredTypes(Path file, ResourceAccount memory) {
-        try (var source = new ParquetSource(file, file.toString(), memory)) {
+        try (var source = new ParquetSource(file, file.toString(), memory, false)) {
             return source.declaredTypes();
         }
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * One row of input with its position. Values are raw: a {@link String} from CSV; from JSON a {@link
  * String}, {@link Boolean}, {@link Long}, {@link java.math.BigInteger} (beyond 64 bits signed),
  * {@link java.math.BigDecimal} (with a point or an exponent, at most 1,000 digits, the exponent
- * within 1,000), {@link List} or {@link Map}. The graph parses them.
+ * within 1,000), {@link List} or {@link Map}. Bytes are base64, which can be the only member {@code
+ * $bytes} of a map. The graph parses them.
  */
 public sealed interface Row extends RowSource.Part {
     /** Where the row begins. */

@@ -192,7 +192,7 @@ final class CellValue {
      * fit the type stays as it is, so that the load reports its place.
      */
     private @Nullable Object of(@Nullable Object cell) {
-        if (isString()) {
+        if (isString() || type == ValueType.Scalar.BLOB) {
             return ColumnProfile.value(ValueFormat.TEXT, cell);
         }
         List<?> elements = type instanceof ValueType.ListOf ? ShapeProfile.elements(cell) : null;
@@ -239,7 +239,7 @@ final class CellValue {
                 : type != ValueType.Scalar.F32 && type != ValueType.Scalar.F64;
     }
 
-    /** The value of a key, without spaces around it. */
+    /** The value of a key. In CSV, the spaces around it are padding, and the proposal says so. */
     private @Nullable Object key(@Nullable Object cell) {
         Object value = of(cell);
         if (property.type() == ValueType.Scalar.I64) {
@@ -249,7 +249,11 @@ final class CellValue {
             String text = String.valueOf(value).strip().toLowerCase(Locale.ROOT);
             return ShapeProfile.isUuid(text) ? text : null;
         }
-        return value instanceof String text ? (text.isBlank() ? null : text.strip()) : value;
+        if (!(value instanceof String text)) {
+            return value;
+        }
+        String key = column.hasStrings() && isString() ? text : text.strip();
+        return key.isEmpty() ? null : key;
     }
 
     /** Whether the cell has a value that the key's type cannot hold. */

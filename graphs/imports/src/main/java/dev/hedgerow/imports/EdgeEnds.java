@@ -149,7 +149,7 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
         RawVector cells = TableProfile.cells(batch, column.name());
         return IntStream.range(0, cells.size())
                 .filter(row -> !cells.isNull(row) && !Cells.isNullWord(cells, row))
-                .mapToLong(row -> Cells.looseHash(cells, row));
+                .mapToLong(row -> Cells.looseHash(cells, row, column.hasStrings()));
     }
 
     boolean has(String column) {

@@ -109,7 +109,9 @@ final class EndColumn {
         BiConsumer<@Nullable Object, @Nullable Object> add =
                 (id, value) -> {
                     if (id != null && value != null) {
-                        consumer.accept(id.toString(), value.toString().strip());
+                        String text = value.toString();
+                        consumer.accept(
+                                id.toString(), end.column().hasStrings() ? text : text.strip());
                     }
                 };
         current.ifPresent(graph ->

@@ -156,7 +156,8 @@ final class KeySearch {
                                             key.stream()
                                                     .map(name -> TableProfile.cells(batch, name))
                                                     .toList(),
-                                            batch.size());
+                                            batch.size(),
+                                            draft.profile::hasStrings);
                             seen.prefetch(hashes);
                             for (long hash : hashes) {
                                 if (!seen.add(hash)) {

@@ -130,7 +130,11 @@ final class ReferenceSearch {
                     batch.values()
                             .forEach((name, cells) ->
                                     hashes.put(
-                                            name, Cells.looseHashes(List.of(cells), cells.size())));
+                                            name,
+                                            Cells.looseHashes(
+                                                    List.of(cells),
+                                                    cells.size(),
+                                                    draft.profile::hasStrings)));
                     for (Candidate candidate : candidates) {
                         String name = candidate.column.name();
                         long[] own = Objects.requireNonNull(hashes.get(name));
@@ -360,7 +364,8 @@ final class ReferenceSearch {
                 } else {
                     for (Object value : CellValue.references(column, cells.raw(row))) {
                         values +=
-                                matches(Cells.looseHash(value)) || !ColumnProfile.isNullWord(value)
+                                matches(Cells.looseHash(value, column.hasStrings()))
+                                                || !ColumnProfile.isNullWord(value)
                                         ? 1
                                         : 0;
                     }

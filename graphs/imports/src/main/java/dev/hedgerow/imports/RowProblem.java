@@ -43,6 +43,8 @@ public record RowProblem(
         MIXED_CURRENCIES,
         /** The cell has NaN or an infinity, which becomes null. */
         NOT_FINITE,
+        /** A key or a reference in CSV has whitespace around it, which is removed. */
+        TRIMMED_KEY,
         /**
          * The values are among the keys of the types in the examples, but the name does not say
          * which is meant.

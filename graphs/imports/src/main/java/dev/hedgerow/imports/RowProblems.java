@@ -86,6 +86,22 @@ final class RowProblems {
                 });
     }
 
+    /** Adds a column of a key or a reference whose strings lose the whitespace around them. */
+    void addTrimmed(TableLayout layout, Property key, ColumnProfile column) {
+        if (key.type() == ValueType.Scalar.STRING && !column.hasStrings() && column.padded() > 0) {
+            var entry = new Entry();
+            entry.rows = column.padded();
+            entry.examples.add("'%.100s'".formatted(column.firstPadded()));
+            entries.put(
+                    new Subject(
+                            RowProblem.Kind.TRIMMED_KEY,
+                            layout.table().name(),
+                            column.name(),
+                            layout.type().name()),
+                    entry);
+        }
+    }
+
     /** Adds the columns with NaN or infinities, also those that have no other value. */
     void addNonFinite(TableLayout layout) {
         for (ColumnProfile column : layout.table().columns()) {

@@ -99,6 +99,13 @@ final class TableConversion {
     List<Supplier<RowSource>> write(Path folder) {
         problems.addNonFinite(layout);
         layout.properties()
+                .forEach((property, column) -> {
+                    if (layout.type().key().contains(property)) {
+                        problems.addTrimmed(layout, property, column);
+                    }
+                });
+        layout.ends().forEach(end -> problems.addTrimmed(layout, end.property(), end.column()));
+        layout.properties()
                 .forEach((property, column) -> problems.addDoubt(layout, property, column));
         layout.properties().forEach(this::findGuess);
         layout.ends().forEach(end -> findGuess(end.property(), end.column()));

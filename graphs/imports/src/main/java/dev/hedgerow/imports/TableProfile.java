@@ -125,6 +125,12 @@ final class TableProfile {
         return new TableProfile(type, List.of(), Map.of(key.name(), key), key.values());
     }
 
+    /** Whether the strings of a column are exact, unlike those of CSV. */
+    boolean hasStrings(String name) {
+        ColumnProfile column = columns.get(name);
+        return column != null && column.hasStrings();
+    }
+
     /** The same table for rows of another type. */
     TableProfile withType(String name) {
         return new TableProfile(name, spools, columns, rows);

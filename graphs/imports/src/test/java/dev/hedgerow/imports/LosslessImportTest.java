@@ -106,6 +106,31 @@ class LosslessImportTest {
     }
 
     @Test
+    void keysOfJsonKeepTheirSpaces() throws IOException {
+        Proposal proposal =
+                proposal(
+                        csv(
+                                "words.jsonl",
+                                "{\"id\": \" the\", \"n\": 1}\n{\"id\": \"the\", \"n\": 1}\n"),
+                        csv("uses.jsonl", "{\"id\": 1, \"word_id\": \" the\"}\n"));
+
+        assertThat(proposal.problems()).isEmpty();
+        assertThat(proposal.schema().toString()).contains("id: String @key", "Use -> Word");
+        assertThat(rows(proposal).lines()).filteredOn(line -> line.contains("\" the\"")).hasSize(2);
+        assertThat(rows(proposal)).contains("\"the\"");
+    }
+
+    @Test
+    void trimmedKeysOfCsvAreReported() throws IOException {
+        Proposal proposal = proposal(csv("parts.csv", "id,n\nA1,1\n B2,1\nC3 ,1\n"));
+
+        assertThat(proposal.problems())
+                .map(each -> "%s %d %s".formatted(each.kind(), each.rows(), each.examples()))
+                .containsExactly("TRIMMED_KEY 2 [' B2']");
+        assertThat(rows(proposal)).contains("\"B2\"", "\"C3\"");
+    }
+
+    @Test
     void intervalIsADurationOfIso8601() throws IOException, URISyntaxException {
         assertThat(rows(proposal(parquet("interval")))).contains("P0M1DT0.005S");
     }
@@ -178,7 +203,7 @@ class LosslessImportTest {
         Proposal proposal = proposal(parquet("strings"));
 
         assertThat(proposal.schema().toString())
-                .contains("version: String\n", "label: String", "bytes: String", "day: Date");
+                .contains("version: String\n", "label: String", "bytes: Blob", "day: Date");
         assertThat(rows(proposal)).contains("\"1.10\"", "\"NA\"", "\"1.1\"", "\"2026/1/2\"");
     }
 

@@ -226,6 +226,7 @@ final class BulkLoadTest {
                 var store = place.open()) {
             var load = store.bulkLoad(List.of(LOADED));
             assertFails(Failure.LOCKED, () -> put(store, row(1), 1));
+            assertThatThrownBy(() -> put(store, row(1), 1)).hasMessageNotContaining("loaded");
             assertFails(
                     Failure.LOCKED,
                     () ->

@@ -104,7 +104,9 @@ final class TransactionConflictTest {
                             HedgerowException.class,
                             e -> {
                                 assertThat(e.failure()).isEqualTo(Failure.TRANSACTION_CONFLICT);
-                                assertThat(e).hasMessageContaining("hot");
+                                assertThat(e)
+                                        .hasMessageContaining("Other writers")
+                                        .hasMessageNotContaining("hot");
                             });
         }
     }

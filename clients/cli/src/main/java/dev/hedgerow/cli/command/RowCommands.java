@@ -101,6 +101,12 @@ public final class RowCommands {
                             description = "Treat this token as null in CSV files, such as NA")
                     List<String> nulls,
             @Option(
+                            names = "--zone",
+                            paramLabel = "ZONE",
+                            description =
+                                    "The zone of times without an offset, such as Europe/Berlin or UTC")
+                    Optional<String> zone,
+            @Option(
                             names = "--errors",
                             paramLabel = "FILE",
                             description = "Write all problems of a rejected load to a file")
@@ -120,7 +126,7 @@ public final class RowCommands {
                         orNone(files),
                         message.orElse(""),
                         key.orElse(null),
-                        new Load.Options(mode, orNone(nulls), preview));
+                        new Load.Options(mode, orNone(nulls), preview, zone));
         try (var folder = new TemporaryFolder()) {
             return load(graphAddress, load, errors, folder.path());
         }

@@ -212,6 +212,9 @@ final class ProposalText {
                     case NOT_FINITE ->
                             "%s with %s in %s, which no property can hold; these values become null"
                                     .formatted(rows, examples, column);
+                    case TRIMMED_KEY ->
+                            "%s with spaces around the key in %s, such as %s; the spaces are removed"
+                                    .formatted(rows, column, examples);
                     case POSSIBLE_REFERENCE -> possibleReference(problem);
                     case UNCLEAR_DATE ->
                             column

@@ -2,6 +2,7 @@ package dev.hedgerow.columns.table;
 
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.PointValue;
+import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.OpenValues;
@@ -42,17 +43,52 @@ public final class OpenValueMapper {
     }
 
     /**
-     * The value of the graph for one of a query.
+     * The value of the graph for one of a query. A decimal of scale 0 becomes an integer, and any
+     * other a float that equals it.
      *
-     * @throws IllegalArgumentException as {@link OpenValues#stored} does
+     * @throws IllegalArgumentException as {@link OpenValues#stored} does, and for a decimal that
+     *     would change
      */
     public static Object typed(Object visible) {
         return OpenValues.stored(
                 visible instanceof List<?> list && !(list instanceof FloatList)
-                        ? list.stream()
-                                .<@Nullable Object>map(each -> each == null ? null : single(each))
-                                .toList()
+                        ? elements(list)
                         : single(visible));
+    }
+
+    private static List<@Nullable Object> elements(List<?> list) {
+        // Beside a float, an integer would become one without a check.
+        boolean hasFloats =
+                list.stream()
+                        .anyMatch(each ->
+                                each instanceof Double
+                                        || (each instanceof BigDecimal number
+                                                && number.scale() != 0));
+        return list.stream()
+                .<@Nullable Object>map(each ->
+                        hasFloats && each instanceof BigDecimal number
+                                ? (Object) exactFloat(number)
+                                : each == null ? null : single(each))
+                .toList();
+    }
+
+    private static long exactInteger(BigDecimal number) {
+        if (number.unscaledValue().bitLength() >= Long.SIZE) {
+            throw new IllegalArgumentException(
+                    "the decimal %.60s, because an open graph has integers of 64 bits; convert it with toString() or toFloat()"
+                            .formatted(number));
+        }
+        return number.longValue();
+    }
+
+    private static double exactFloat(BigDecimal number) {
+        double nearest = number.doubleValue();
+        if (!Double.isFinite(nearest) || ValueTypes.decimal(nearest).compareTo(number) != 0) {
+            throw new IllegalArgumentException(
+                    "the decimal %.60s, because an open graph would round it to a float; convert it with toString() or toFloat()"
+                            .formatted(number));
+        }
+        return nearest;
     }
 
     /** The properties of the graph for those that queries have read from it, or have stored. */
@@ -83,7 +119,8 @@ public final class OpenValueMapper {
             case PointValue(int srid, List<Double> coordinates) ->
                     new OpenValues.Point(srid, coordinates);
             case VectorValue vector -> ColumnType.vector(vector);
-            case BigDecimal number -> number.doubleValue();
+            case BigDecimal number when number.scale() == 0 -> exactInteger(number);
+            case BigDecimal number -> exactFloat(number);
             default -> visible;
         };
     }

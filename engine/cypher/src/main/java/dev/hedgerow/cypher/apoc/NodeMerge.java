@@ -203,7 +203,7 @@ final class NodeMerge {
             all.addAll(each instanceof List<?> list ? list : List.of(each));
         }
         return all.size() == 1 && !options.get(Boolean.class, "singleElementAsArray", false)
-                ? all.getFirst()
+                ? all.iterator().next()
                 : List.copyOf(all);
     }
 }

@@ -12,23 +12,28 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type;
 
-/** A node of a file's schema, which the footer lists depth-first. */
+/**
+ * A node of a file's schema, which the footer lists depth-first.
+ *
+ * @param isExact whether its values say that they are local times or bytes; see {@link
+ *     dev.hedgerow.files.Parquet#of}
+ */
 // Thrift calls every field nullable; a missing one is reported as damage
 @SuppressWarnings("NullAway")
-record Field(SchemaElement element, List<Field> children) {
+record Field(SchemaElement element, List<Field> children, boolean isExact) {
     private static final int DEPTH_MAX = 32;
     private static final int FIELDS_MAX = 10_000;
 
     /** The root of the schema. */
-    static Field root(List<SchemaElement> elements) {
+    static Field root(List<SchemaElement> elements, boolean isExact) {
         if (elements.size() > FIELDS_MAX) {
             throw new IllegalArgumentException(
                     "it has more than %,d columns".formatted(FIELDS_MAX));
         }
-        return next(elements.iterator(), 0);
+        return next(elements.iterator(), 0, isExact);
     }
 
-    private static Field next(Iterator<SchemaElement> elements, int depth) {
+    private static Field next(Iterator<SchemaElement> elements, int depth, boolean isExact) {
         if (depth > DEPTH_MAX) {
             throw new IllegalArgumentException(
                     "its columns are nested more than %d deep".formatted(DEPTH_MAX));
@@ -36,12 +41,12 @@ record Field(SchemaElement element, List<Field> children) {
         SchemaElement element = elements.next();
         var children = new ArrayList<Field>();
         for (int i = 0; i < element.getNum_children(); i++) {
-            children.add(next(elements, depth + 1));
+            children.add(next(elements, depth + 1, isExact));
         }
         if (children.stream().map(Field::name).distinct().count() < children.size()) {
             throw new IllegalArgumentException("it has two columns with the same name");
         }
-        return new Field(element, children);
+        return new Field(element, children, isExact);
     }
 
     String name() {

@@ -61,7 +61,7 @@ public final class MappedParquetSource extends BatchSource {
             return Optional.empty();
         }
         if (source == null) {
-            source = new ParquetSource(content, name(), ResourceAccount.current());
+            source = new ParquetSource(content, name(), ResourceAccount.current(), true);
             var place = new SourceLocation(name(), 0);
             switch (TablePlan.of(mapping, source.columnNames(), place, _ -> true)) {
                 case TablePlan.Made(TablePlan made) -> plan = made;

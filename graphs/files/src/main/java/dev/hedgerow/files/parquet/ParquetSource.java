@@ -61,8 +61,9 @@ public final class ParquetSource extends BatchSource {
 
     /**
      * @param file the name that the user knows
+     * @param isExact see {@link Parquet#of}
      */
-    public ParquetSource(Path path, String file, ResourceAccount memory) {
+    public ParquetSource(Path path, String file, ResourceAccount memory, boolean isExact) {
         this.file = file;
         this.memory = memory;
         try {
@@ -73,7 +74,7 @@ public final class ParquetSource extends BatchSource {
         try {
             bytes = channel.size();
             footer = readFooter();
-            schema = Field.root(footer.getSchema());
+            schema = Field.root(footer.getSchema(), isExact);
             physical =
                     new MessageType(
                             "row", schema.children().stream().map(Field::physical).toList());

@@ -12,8 +12,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -60,7 +63,11 @@ final class ParquetValue {
                 || field.is(ConvertedType.TIMESTAMP_MILLIS, ConvertedType.TIMESTAMP_MICROS)) {
             ChronoUnit unit =
                     logical.isSetTIMESTAMP() ? unit(logical.getTIMESTAMP().getUnit()) : unit(field);
-            return time -> Instant.EPOCH.plus(time, unit).toString();
+            return isLocalTime(field)
+                    ? time ->
+                            DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
+                                    Instant.EPOCH.plus(time, unit).atOffset(ZoneOffset.UTC))
+                    : time -> Instant.EPOCH.plus(time, unit).toString();
         }
         if (logical.isSetTIME() || field.is(ConvertedType.TIME_MILLIS, ConvertedType.TIME_MICROS)) {
             ChronoUnit unit = logical.isSetTIME() ? unit(logical.getTIME().getUnit()) : unit(field);
@@ -96,9 +103,19 @@ final class ParquetValue {
             return bytes ->
                     RealList.raw(RealList.widened(Float.float16ToFloat(little(bytes).getShort())));
         }
-        return field.is(ConvertedType.INTERVAL)
-                ? ParquetValue::interval
+        if (field.is(ConvertedType.INTERVAL)) {
+            return ParquetValue::interval;
+        }
+        return field.isExact()
+                ? bytes -> Map.of("$bytes", Base64.getEncoder().encodeToString(bytes))
                 : Base64.getEncoder()::encodeToString;
+    }
+
+    /** INT96 and the older annotations have no such flag. Their writers mean UTC. */
+    private static boolean isLocalTime(Field field) {
+        return field.isExact()
+                && field.logical().isSetTIMESTAMP()
+                && !field.logical().getTIMESTAMP().isIsAdjustedToUTC();
     }
 
     /** Like {@link #ofInteger}, without an object for the usual columns. */
@@ -123,7 +140,7 @@ final class ParquetValue {
         if (logical.isSetDATE() && field.is(Type.INT32)) {
             return RawVector::addDate;
         }
-        if (!logical.isSetTIMESTAMP()) {
+        if (!logical.isSetTIMESTAMP() || isLocalTime(field)) {
             return (vector, number) -> vector.add(raw.apply(number));
         }
         long nanos = unit(logical.getTIMESTAMP().getUnit()).getDuration().toNanos();
@@ -179,6 +196,11 @@ final class ParquetValue {
         }
         if (isString(field)) {
             return Optional.of("String");
+        }
+        if ((field.is(Type.BYTE_ARRAY) || field.is(Type.FIXED_LEN_BYTE_ARRAY))
+                && !isDecimal(field)
+                && !field.is(ConvertedType.INTERVAL)) {
+            return Optional.of("Blob");
         }
         if (isUnsigned(field) && field.element().getType() == Type.INT64) {
             return Optional.of("U64");

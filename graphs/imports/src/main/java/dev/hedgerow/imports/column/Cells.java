@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Tests and hashes the cells of a vector, without an object for integers and texts.
@@ -158,14 +159,15 @@ public final class Cells {
     }
 
     /**
-     * The hash of a cell before its column's format is known: whitespace does not count, and {@code
-     * 17.0} is {@code 17}.
+     * The hash of a cell before its column's format is known: {@code 17.0} is {@code 17}.
+     *
+     * @param keepsSpaces whether whitespace around a string counts
      */
-    public static long looseHash(RawVector cells, int row) {
+    public static long looseHash(RawVector cells, int row, boolean keepsSpaces) {
         if (!isStripped(cells, row)) {
             return cells.isNull(row) || cells.kind(row) == Kind.INTEGER
                     ? hash(cells, row)
-                    : looseHash(value(cells, row));
+                    : looseHash(value(cells, row), keepsSpaces);
         }
         byte[] text = cells.text();
         int from = cells.textFrom(row);
@@ -176,8 +178,8 @@ public final class Cells {
                 to - from >= 2 && text[to - 2] == '.' && text[to - 1] == '0' ? to - 2 : to);
     }
 
-    public static long looseHash(Object value) {
-        String text = value.toString().strip();
+    public static long looseHash(Object value, boolean keepsSpaces) {
+        String text = keepsSpaces ? value.toString() : value.toString().strip();
         return hash(text.endsWith(".0") ? text.substring(0, text.length() - 2) : text);
     }
 
@@ -193,11 +195,13 @@ public final class Cells {
     }
 
     /** The same of {@link #looseHash}. With one vector, these are the hashes of its cells. */
-    public static long[] looseHashes(List<RawVector> parts, int rows) {
+    public static long[] looseHashes(
+            List<RawVector> parts, int rows, Predicate<String> keepsSpaces) {
         var hashes = new long[rows];
         for (RawVector part : parts) {
+            boolean isExact = keepsSpaces.test(part.name());
             for (int row = 0; row < rows; row++) {
-                hashes[row] = combined(hashes[row], looseHash(part, row));
+                hashes[row] = combined(hashes[row], looseHash(part, row, isExact));
             }
         }
         return hashes;

@@ -104,6 +104,8 @@ public final class ColumnProfile {
     private Optional<LongSet> distinct = Optional.of(new LongSet());
     private long values;
     private long repeated;
+    private long padded;
+    private String firstPadded = "";
     private long nonFinite;
     private final Set<String> nonFiniteWords = new TreeSet<>();
     private int wholeDigits;
@@ -184,16 +186,22 @@ public final class ColumnProfile {
             keepFormats(value);
             shapes.add(raw);
         }
-        distinct.ifPresent(set -> addDistinct(set, value));
+        if (raw instanceof String text && !value.equals(text) && !text.isBlank()) {
+            firstPadded =
+                    padded++ == 0
+                            ? text.substring(0, Math.min(text.length(), KEY_CHARACTERS_MAX))
+                            : firstPadded;
+        }
+        distinct.ifPresent(set -> addDistinct(set, hasStrings ? raw : value));
     }
 
     /** Adds the value of the next row of a file that tells strings from numbers and nulls. */
     void addTyped(@Nullable Object cell) {
-        add(cell);
         if (cell instanceof String) {
             hasStrings = true;
             mustBeText |= isNullWord(cell);
         }
+        add(cell);
     }
 
     /** Whether a file that tells strings from numbers had a string. */
@@ -246,7 +254,7 @@ public final class ColumnProfile {
                 && cells.textTo(row) - cells.textFrom(row) > KEY_CHARACTERS_MAX) {
             addDistinct(set, Cells.value(cells, row));
         } else {
-            addHash(set, Cells.looseHash(cells, row));
+            addHash(set, Cells.looseHash(cells, row, hasStrings));
         }
     }
 
@@ -255,7 +263,7 @@ public final class ColumnProfile {
             set.discard();
             distinct = Optional.empty();
         } else {
-            addHash(set, Cells.looseHash(value));
+            addHash(set, Cells.looseHash(value, hasStrings));
         }
     }
 
@@ -391,12 +399,22 @@ public final class ColumnProfile {
     /** Sets the type that a file declares. If files disagree, the values decide. */
     public void setDeclaredType(String type) {
         declaredTypes.add(type);
-        mustBeText |= type.equals(ValueFormat.TEXT.type()) || isDeclaredJson();
+        mustBeText |=
+                type.equals(ValueFormat.TEXT.type()) || type.equals("Blob") || isDeclaredJson();
     }
 
     /** Whether its strings are JSON texts. */
     public boolean isDeclaredJson() {
         return declaredTypes.equals(Set.of("Json"));
+    }
+
+    /** The number of strings with whitespace around them. */
+    public long padded() {
+        return padded;
+    }
+
+    public String firstPadded() {
+        return firstPadded;
     }
 
     /** The number of cells with NaN or an infinity, which count as null. */
@@ -417,7 +435,7 @@ public final class ColumnProfile {
     /** The type as part of a key. pandas declares whole numbers as floats. */
     public String keyType() {
         String type = type();
-        boolean fits = chosenType.isPresent() || !type.matches("F32|F64|Json|\\[.*");
+        boolean fits = chosenType.isPresent() || !type.matches("F32|F64|Json|Blob|\\[.*");
         return fits ? type : format().orElse(ValueFormat.TEXT).type();
     }
 

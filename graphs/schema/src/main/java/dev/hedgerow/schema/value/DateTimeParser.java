@@ -72,7 +72,8 @@ final class DateTimeParser {
             }
             if (NO_OFFSET.matcher(text).matches()) {
                 return new ParseResult.Bad(
-                        "has no offset from UTC", "add Z, or one such as +02:00");
+                        "has no offset from UTC",
+                        "add Z, or one such as +02:00; or give the load a zone in which this time occurs exactly once");
             }
         }
         return new ParseResult.Bad(

@@ -7,6 +7,7 @@ import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.ValueType;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,10 @@ public final class TextParser {
     private TextParser() {}
 
     static ParseResult string(Object raw) {
+        if (raw instanceof Map<?, ?> map && map.containsKey("$bytes")) {
+            return new ParseResult.Mismatch(
+                    "a string", "decode the bytes, or make the property a Blob");
+        }
         if (!(raw instanceof String text)) {
             return new ParseResult.Mismatch("a string", "write it in quotes");
         }
@@ -71,7 +76,8 @@ public final class TextParser {
         if (raw instanceof Blob blob) {
             return new ParseResult.Good(blob);
         }
-        if (raw instanceof String text) {
+        Object content = raw instanceof Map<?, ?> map && map.size() == 1 ? map.get("$bytes") : raw;
+        if (content instanceof String text) {
             try {
                 return new ParseResult.Good(
                         new Blob(Base64.getDecoder().decode(withoutPrefix(text))));

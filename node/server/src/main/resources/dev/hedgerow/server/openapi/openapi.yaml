@@ -312,6 +312,7 @@ paths:
         - {name: message, in: query, schema: {type: string, maxLength: 4096}}
         - {name: mode, in: query, schema: {type: string, enum: [merge, replace, insert, sync], default: merge}}
         - {name: preview, in: query, schema: {type: boolean, default: false}}
+        - {name: zone, in: query, description: "Of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are refused.", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"multipart/form-data": {schema: {$ref: "#/components/schemas/LoadForm"}}, "application/x-ndjson": {schema: {$ref: "#/components/schemas/Row"}}}}
       responses:
@@ -3432,6 +3433,7 @@ components:
         mode: {type: string, enum: [merge, replace, insert, sync], default: merge}
         preview: {type: boolean, description: "Previews the load. Nothing is written."}
         nulls: {type: string, description: "Words for null in CSV files, separated by commas. An empty field is always null."}
+        zone: {type: string, description: "Of the times without an offset, such as `Europe/Berlin` or `UTC`. Default: such times are refused."}
         node: {type: array, items: {type: string}, description: "Such as `Airport=airports.csv`. A name that ends with `.parquet` is a Parquet file."}
         edge: {type: array, items: {type: string}, description: "Such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
         rows: {type: array, items: {type: string}, description: "The names of JSONL files"}
@@ -4393,7 +4395,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, KEPT_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, POSSIBLE_REFERENCE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, KEPT_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}

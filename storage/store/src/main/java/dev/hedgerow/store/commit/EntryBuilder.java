@@ -183,8 +183,7 @@ public final class EntryBuilder {
         try {
             return counter.combine(current(key), operand);
         } catch (ArithmeticException e) {
-            throw HedgerowException.causedBy(
-                    e, Failure.LIMIT_EXCEEDED, "The counter %s would overflow".formatted(key));
+            throw HedgerowException.causedBy(e, Failure.LIMIT_EXCEEDED, "A counter would overflow");
         }
     }
 
@@ -200,17 +199,16 @@ public final class EntryBuilder {
                 inEntry == null
                         ? replica.latest(group, key).orElse(null)
                         : StorageFormat.isDeleted(inEntry) ? null : StorageFormat.payload(inEntry);
-        return value == null ? null : counterValue(key, value);
+        return value == null ? null : counterValue(value);
     }
 
     static byte[] counterBytes(long value) {
         return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
     }
 
-    static long counterValue(Key key, byte[] value) {
+    static long counterValue(byte[] value) {
         if (value.length != Long.BYTES) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE, "The value of %s is not a counter".formatted(key));
+            throw HedgerowException.of(Failure.WRONG_STATE, "The value to add to is not a counter");
         }
         return ByteBuffer.wrap(value).getLong();
     }

@@ -197,8 +197,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
         } else {
             // an earlier change of the key exists: its value is known, or must be read
             Long current =
-                    get(key).map(entry -> EntryBuilder.counterValue(key, entry.value()))
-                            .orElse(null);
+                    get(key).map(entry -> EntryBuilder.counterValue(entry.value())).orElse(null);
             long result = change.counter().combine(current, change.operand());
             put(key, EntryBuilder.counterBytes(result));
         }
@@ -344,7 +343,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
                 case Change.InPlace(var counter, long operand, _) -> {
                     Long current =
                             read(key)
-                                    .map(entry -> EntryBuilder.counterValue(key, entry.value()))
+                                    .map(entry -> EntryBuilder.counterValue(entry.value()))
                                     .orElse(null);
                     byte[] value = EntryBuilder.counterBytes(counter.combine(current, operand));
                     yield Optional.of(new Entry(key, value, CommitTimestamp.MAX));

@@ -15,8 +15,6 @@ import dev.hedgerow.store.version.PinnedTimestamps;
 import dev.hedgerow.store.version.StoreReaders;
 import dev.hedgerow.store.version.VersionedReader;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -63,7 +61,7 @@ public final class TransactionRunner {
                 return early.get();
             }
         }
-        Key contended = null;
+
         try (var ticket = queues.ticket(deadline)) {
             for (int attempt = 1; attempt <= options.attempts(); attempt++) {
                 if (attempt > 1) {
@@ -71,15 +69,13 @@ public final class TransactionRunner {
                     ticket.awaitTurn();
                 }
                 boolean isLast = attempt == options.attempts();
-                switch (attempt(options, function, deadline, ticket, isLast)) {
-                    case Attempt.Done<T>(var outcome) -> {
-                        return outcome;
-                    }
-                    case Attempt.Again<T>(var key) -> contended = key == null ? contended : key;
+                if (attempt(options, function, deadline, ticket, isLast)
+                        instanceof Attempt.Done<T>(var outcome)) {
+                    return outcome;
                 }
             }
         }
-        throw conflict(contended, options);
+        throw conflict(options);
     }
 
     /** Starts an attempt at a pinned timestamp, so that its reads can be validated. */
@@ -286,11 +282,10 @@ public final class TransactionRunner {
                 .sleep(Duration.ofNanos(Math.min(left, environment.random().nextLong(max + 1))));
     }
 
-    private static HedgerowException conflict(@Nullable Key key, TransactionOptions options) {
+    private static HedgerowException conflict(TransactionOptions options) {
         return HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
-                "Other writers changed %s during each of %d attempts; try again"
-                        .formatted(key == null ? "what was read" : key, options.attempts()),
-                key == null ? Map.of() : Map.of("keys", List.of(key.toString())));
+                "Other writers changed what was read during each of %d attempts; try again"
+                        .formatted(options.attempts()));
     }
 }

@@ -81,7 +81,7 @@ public final class ActiveBulkLoad implements BulkLoad {
         int range = rangeOf(key);
         if (range < 0) {
             throw HedgerowException.of(
-                    Failure.INVALID_REQUEST, "%s is outside of what is loaded".formatted(key));
+                    Failure.INVALID_REQUEST, "A row is outside of what is loaded");
         }
         rows.add(range, StorageFormat.versioned(key, at), stored);
     }

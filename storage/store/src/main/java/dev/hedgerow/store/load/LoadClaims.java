@@ -97,11 +97,11 @@ public final class LoadClaims {
 
     private static void checkOutside(KeyRange range, NavigableMap<Key, byte[]> changes) {
         if (Fences.wouldFence(changes, range)) {
-            throw loading(range.from());
+            throw loading();
         }
         Key first = changes.ceilingKey(range.from());
         if (first != null && range.contains(first)) {
-            throw loading(first);
+            throw loading();
         }
     }
 
@@ -119,7 +119,7 @@ public final class LoadClaims {
         for (List<KeyRange> ranges : claims.values()) {
             for (KeyRange range : ranges) {
                 if (load.ranges().stream().anyMatch(range::intersects)) {
-                    throw loading(range.from());
+                    throw loading();
                 }
             }
         }
@@ -137,9 +137,9 @@ public final class LoadClaims {
         }
     }
 
-    private static HedgerowException loading(Key key) {
+    private static HedgerowException loading() {
         return HedgerowException.of(
                 Failure.LOCKED,
-                "A bulk load is writing where %s is; try again when it has ended".formatted(key));
+                "A bulk load is writing to the same branch or table; try again when it has ended");
     }
 }

@@ -124,12 +124,11 @@ public final class Participants {
             return Optional.of(new Verdict.RangeMoved(moved));
         }
         return Optional.ofNullable(ambiguous)
-                .map(key ->
+                .map(_ ->
                         new Verdict.Failed(
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "The group of %s depends on its commit timestamp; move all keys with its prefix to one group"
-                                                .formatted(key))));
+                                        "The group of a written key depends on its commit timestamp; move all keys with its prefix to one group")));
     }
 
     /** The lowest group. It gets the transaction record, so the system group never has intents. */

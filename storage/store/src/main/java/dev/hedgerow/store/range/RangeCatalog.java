@@ -168,8 +168,8 @@ public final class RangeCatalog {
                         > BOUND_BYTES_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The keys from %s to %s cannot move: a range is not empty, has no rows of the store itself, and has bounds of at most %d bytes"
-                            .formatted(keys.from(), keys.to(), BOUND_BYTES_MAX));
+                    "These keys cannot move: a range is not empty, has no rows of the store itself, and has bounds of at most %d bytes"
+                            .formatted(BOUND_BYTES_MAX));
         }
     }
 }
