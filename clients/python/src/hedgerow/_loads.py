@@ -112,12 +112,13 @@ class Load:
             return self._run(self._steps(nodes, edges, keys))
         if keys:
             raise _invalid(f"The schema of {self.graph.name} has the keys", "leave keys out")
-        return self._files(nodes, edges, zone, [*schema["nodes"], *schema["edges"]])
+        return self._files(nodes, edges, zone=zone, types=[*schema["nodes"], *schema["edges"]])
 
     def _files(
         self,
         nodes: Mapping[str, Frame],
         edges: Mapping[str, Frame],
+        *,
         zone: str | None = None,
         types: Sequence[Mapping[str, Any]] = (),
     ) -> Commit:
