@@ -59,6 +59,11 @@ public final class RowCommands {
             'hedgerow help loading-files' explains columns, modes and types.
             """;
 
+    private static final String ZONE_HELP =
+            "The zone of times without an offset, such as Europe/Berlin or UTC";
+
+    private static final String NULL_HELP = "Treat this token as null in CSV files, such as NA";
+
     private final Session session;
 
     public RowCommands(Session session) {
@@ -95,16 +100,9 @@ public final class RowCommands {
                     String mode,
             @Option(names = "--preview", description = "Show what would change; write nothing")
                     boolean preview,
-            @Option(
-                            names = "--null",
-                            paramLabel = "WORD",
-                            description = "Treat this token as null in CSV files, such as NA")
+            @Option(names = "--null", paramLabel = "WORD", description = NULL_HELP)
                     List<String> nulls,
-            @Option(
-                            names = "--zone",
-                            paramLabel = "ZONE",
-                            description =
-                                    "The zone of times without an offset, such as Europe/Berlin or UTC")
+            @Option(names = "--zone", paramLabel = "ZONE", description = ZONE_HELP)
                     Optional<String> zone,
             @Option(
                             names = "--errors",
