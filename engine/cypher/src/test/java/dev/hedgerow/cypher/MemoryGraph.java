@@ -338,12 +338,6 @@ public final class MemoryGraph implements GraphData, GraphWriter {
         return next++;
     }
 
-    private static void replace(Map<String, Object> properties, Map<String, Object> by) {
-        var copy = new TreeMap<>(by);
-        properties.clear();
-        properties.putAll(copy);
-    }
-
     @Override
     public void setProperties(boolean isNode, long number, Map<String, @Nullable Object> assigned) {
         Map<String, Object> properties =

@@ -36,7 +36,7 @@ public final class AccessControl implements Feature {
         new OidcSignIn(core, providers, accounts).serve();
         new PasswordSignIn(core, accounts).serve();
         var tenants = new TenantResource(core);
-        core.queries().shareByTenant(tenants::hasOneTenant);
+        core.engine().shareByTenant(tenants::hasOneTenant);
         routes =
                 Feature.join(
                         Stream.of(

@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -180,6 +181,13 @@ public final class Engine {
 
     Watchdog watchdog() {
         return watchdog;
+    }
+
+    /**
+     * Lets a tenant use all working memory only while the supplier says that it is the only one.
+     */
+    public void shareByTenant(BooleanSupplier hasOneTenant) {
+        queries.shareByTenant(hasOneTenant);
     }
 
     /** Runs work whose rows count against the working memory of an account. */

@@ -142,8 +142,7 @@ class WorkSchedulerTest {
                                         .join();
                             }
                         });
-        // The slot exists once again, and not twice.
-        workThatWaitsUntilItsDeadlineLeavesTheQueue();
+        assertOneSlot();
     }
 
     @Test
@@ -159,6 +158,11 @@ class WorkSchedulerTest {
 
     @Test
     void workThatWaitsUntilItsDeadlineLeavesTheQueue() {
+        assertOneSlot();
+    }
+
+    /** Work waits until its deadline while other work has the slot, and gets it afterwards. */
+    private void assertOneSlot() {
         var _ =
                 scheduler.run(
                         "a",
