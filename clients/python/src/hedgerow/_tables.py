@@ -277,7 +277,10 @@ def _json(value: Any) -> Any:
             return None
         case datetime() | date() | time():
             return value.isoformat()
-        case Decimal() | UUID() | Duration():
+        case Decimal():
+            # str() writes the zero of a column with eight places as 0E-8.
+            return f"{value:f}" if -100 < value.adjusted() < 0 else str(value)
+        case UUID() | Duration():
             return str(value)
         case bytes():
             return encode(value)

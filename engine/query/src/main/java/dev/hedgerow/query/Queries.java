@@ -12,6 +12,7 @@ import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.embeddings.Model;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -444,7 +445,7 @@ public final class Queries {
 
     /**
      * Runs work like {@link #withMemory}, as the {@linkplain ResourceAccount#current current}
-     * account, and lists it so that it can be cancelled.
+     * account, and lists it so that it can be cancelled until it commits.
      *
      * @throws HedgerowException CANCELLED; DEADLINE_EXCEEDED for a preview after 15 minutes
      */
@@ -466,6 +467,8 @@ public final class Queries {
                                         .formatted(task.title(), PREVIEW_MAX.toMinutes()));
                     }
                 };
+        Supplier<T> guarded =
+                () -> new CommitCondition(task.graph(), _ -> check.run()).during(work);
         return running.during(
                 task.origin().tenant(),
                 task.origin().actor(),
@@ -476,7 +479,7 @@ public final class Queries {
                 () ->
                         withMemory(
                                 task.owner(),
-                                account -> new StoppableAccount(account, check).bind(work)));
+                                account -> new StoppableAccount(account, check).bind(guarded)));
     }
 
     /**

@@ -3,11 +3,13 @@ package dev.hedgerow.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.operations.Origin;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,30 @@ class TasksTest {
         assertThatThrownBy(() -> preview(() -> running.cancel(running.list("default").getFirst())))
                 .hasMessageContaining("The preview was cancelled");
         assertThat(running.list("default")).isEmpty();
+    }
+
+    @Test
+    void cancelledMergeDoesNotCommit() {
+        var _ = node.graph.createBranch(CreateBranch.of("fix", "ann"));
+        node.mark("fix", 1);
+        var head = node.graph.head("main");
+        RunningQueries running = node.queries.running();
+        var task =
+                new Queries.Task(
+                        Origin.of("ann", "default"),
+                        "default/ann",
+                        node.graph.id(),
+                        "merge",
+                        false);
+        // The condition cancels the merge after its last checkpoint, in the commit's transaction.
+        var cancels =
+                new CommitCondition(
+                        node.graph.id(), _ -> running.cancel(running.list("default").getFirst()));
+        Supplier<?> merge = () -> node.graph.merge(MergeRequest.of("fix", "main", "ann"));
+
+        assertThatThrownBy(() -> cancels.during(() -> node.queries.run(task, merge)))
+                .hasMessageContaining("The merge was cancelled; nothing was written");
+        assertThat(node.graph.head("main")).isEqualTo(head);
     }
 
     @Test

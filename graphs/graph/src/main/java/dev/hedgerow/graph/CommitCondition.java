@@ -2,6 +2,8 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Transaction;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -13,17 +15,21 @@ import java.util.function.Supplier;
  * @param check throws to prevent the commit
  */
 public record CommitCondition(GraphId graph, Consumer<Transaction> check) {
-    private static final ScopedValue<CommitCondition> CURRENT = ScopedValue.newInstance();
+    private static final ScopedValue<List<CommitCondition>> CURRENT = ScopedValue.newInstance();
 
-    /** Runs writes on this thread under the condition. */
+    /** Runs writes on this thread under the condition, and under those that hold already. */
     public <T> T during(Supplier<T> writes) {
-        return ScopedValue.where(CURRENT, this).call(writes::get);
+        List<CommitCondition> all = new ArrayList<>(CURRENT.orElse(List.of()));
+        all.add(this);
+        return ScopedValue.where(CURRENT, all).call(writes::get);
     }
 
-    /** Checks the thread's condition, if any. The writer of log entries calls this. */
+    /** Checks the thread's conditions. The writer of log entries calls this. */
     public static void require(Transaction tx, Predicate<GraphId> isWritten) {
-        if (CURRENT.isBound() && isWritten.test(CURRENT.get().graph)) {
-            CURRENT.get().check.accept(tx);
+        for (CommitCondition condition : CURRENT.orElse(List.of())) {
+            if (isWritten.test(condition.graph)) {
+                condition.check.accept(tx);
+            }
         }
     }
 }
