@@ -13,11 +13,13 @@ public enum HeapBudget {
     /** The bodies and responses of REST and MCP, and the messages of Bolt. */
     BODIES(16),
     /** The groups of the reviews that were read last. */
-    REVIEWS(5),
+    REVIEWS(4),
     /** The requests and responses of the DynamoDB API. */
     TABLES(4),
     /** The responses that tools of MCP select from. */
-    TOOLS(2);
+    TOOLS(2),
+    /** The plans of recent queries. */
+    PLANS(1);
 
     private final int percent;
 

@@ -263,6 +263,11 @@ public final class Cypher {
                                         .types(vocabulary));
     }
 
+    /** About the bytes of the parse tree of a query, and also those of its plan. */
+    public static long planBytes(String text) {
+        return Math.min(TREE_BYTES_MAX, (long) TREE_BYTES * text.length());
+    }
+
     private interface Phase<T> {
         T apply(Statement statement, QueryMode mode, Source source, Budget budget);
     }
@@ -287,7 +292,7 @@ public final class Cypher {
         var budget =
                 new Budget(
                         environment.clock(), deadline, Long.MAX_VALUE, new Cancellation(), account);
-        long treeBytes = Math.min(TREE_BYTES_MAX, (long) TREE_BYTES * text.length());
+        long treeBytes = planBytes(text);
         account.reserve(treeBytes);
         try {
             if (language == Language.GQ2) {

@@ -23,6 +23,8 @@ final class UpdateVisibilityTest {
                     CREATE (s) WITH s UNWIND [1, 2] AS i CREATE (s)-[n:R {x: apoc.node.degree(s)}]->() RETURN n.x # [[0], [0]]
                     UNWIND [1, 2] AS i CREATE (n:A:$('L' + toString(COUNT { (:A) }))) RETURN n:L0 # [[true], [true]]
                     CREATE (a:A {x: 5}), (n {x: a.x + COUNT { (:A) }}) RETURN n.x # [[5]]
+                    CREATE (a:A {x: 5}), (n {x: coalesce(a.x, 1 / COUNT { (:Z) })}) RETURN n.x # [[5]]
+                    CREATE (a:A {x: 5}), (n {x: CASE WHEN a.x = 5 THEN COUNT { (:A) } END}) RETURN n.x # [[0]]
                     CREATE (:A) CREATE (n {x: COUNT { (:A) }}) RETURN n.x # [[1]]
                     FOREACH (i IN [1, 2] | CREATE (:A {x: COUNT { (:A) }})) WITH 1 AS one MATCH (n) RETURN n.x ORDER BY n.x # [[0], [1]]
                     """)

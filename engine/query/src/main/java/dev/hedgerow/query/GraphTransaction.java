@@ -3,6 +3,7 @@ package dev.hedgerow.query;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
@@ -47,6 +48,9 @@ public final class GraphTransaction implements AutoCloseable {
 
     /** Release the versions of the results that the client has not read yet. */
     private final Set<Runnable> unread = new LinkedHashSet<>();
+
+    /** The memory of the plans of statements that run, or whose rows are not read yet. */
+    private final WorkScheduler.Lease plans;
 
     private @Nullable Workspace workspace;
     private @Nullable Schema pending;
@@ -132,6 +136,7 @@ public final class GraphTransaction implements AutoCloseable {
         this.at = at;
         this.options = options;
         this.job = new WorkScheduler.Job(options.owner(), options.cancellation());
+        this.plans = executor.transactions().scheduler().lease(job);
         this.entry =
                 options.behaviors().contains(Behavior.LISTED_WHILE_RUNNING)
                         ? Optional.empty()
@@ -170,6 +175,7 @@ public final class GraphTransaction implements AutoCloseable {
         if (options.kind() != Kind.AUTO_COMMIT) {
             throw new IllegalStateException("only an auto-commit transaction buffers its result");
         }
+        plans.reserve(Cypher.planBytes(request.text()));
         return noted(
                 executor.tracked(
                         call(request),
@@ -205,13 +211,28 @@ public final class GraphTransaction implements AutoCloseable {
      * @throws HedgerowException those of {@link #answer}; LOCKED after a minute's wait for a lock
      */
     public QueryStream run(QueryRequest request, WriteAccess access) {
-        QueryStream stream = begin(request, access);
-        if (entry.isEmpty()) {
-            // The rows of a request are sent at once, and its execution holds the version.
-            return stream;
+        long planBytes = Cypher.planBytes(request.text());
+        plans.reserve(planBytes);
+        QueryStream stream;
+        try {
+            stream = begin(request, access);
+        } catch (RuntimeException e) {
+            plans.release(planBytes);
+            throw e;
         }
+
+        // The rows of a request are sent at once, and its execution holds the version.
+        Runnable hold =
+                entry.isEmpty()
+                        ? () -> {}
+                        : executor.transactions()
+                                .versions()
+                                .hold(graph.id(), stream.version(), job.holder());
         Runnable release =
-                executor.transactions().versions().hold(graph.id(), stream.version(), job.holder());
+                () -> {
+                    hold.run();
+                    plans.release(planBytes);
+                };
         unread.add(release);
         return stream.then(() -> {
             if (unread.remove(release)) {
@@ -354,6 +375,7 @@ public final class GraphTransaction implements AutoCloseable {
         entry.ifPresent(RunningQueries.Entry::end);
         unread.forEach(Runnable::run);
         unread.clear();
+        plans.close();
         if (workspace != null) {
             workspace.close();
             workspace = null;

@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.util.HashSet;
 import java.util.List;
@@ -21,14 +22,20 @@ import org.jspecify.annotations.Nullable;
  * empty.
  */
 final class PlanCache {
-    private static final int PLANS_MAX = 1_000;
+    /** What a plan and its key need besides {@link Cypher#planBytes}. */
+    private static final int ENTRY_BYTES = 2 << 10;
+
     private static final int TEXT_MAX = 10_000;
 
     private final Cypher cypher;
 
     // Maintenance runs on the calling thread, which keeps simulations deterministic.
     private final Cache<Key, PreparedQuery> plans =
-            Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
+            Caffeine.newBuilder()
+                    .maximumWeight(HeapBudget.PLANS.bytes())
+                    .weigher((Key key, PreparedQuery _) -> key.bytes())
+                    .executor(Runnable::run)
+                    .build();
 
     private record Key(
             GraphId graph,
@@ -36,7 +43,12 @@ final class PlanCache {
             long statistics,
             String text,
             Cypher.Language language,
-            Set<String> blanks) {}
+            Set<String> blanks) {
+        int bytes() {
+            long names = blanks.stream().mapToLong(Cypher::planBytes).sum();
+            return Math.toIntExact(ENTRY_BYTES + Cypher.planBytes(text) + names);
+        }
+    }
 
     PlanCache(Cypher cypher) {
         this.cypher = cypher;

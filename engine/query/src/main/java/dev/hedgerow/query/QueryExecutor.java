@@ -366,6 +366,7 @@ final class QueryExecutor {
 
     private PreparedQuery prepareRead(Call call, GraphVersion version) {
         PreparedQuery query = prepare(call, version);
+        call.account().reserve(Cypher.planBytes(call.request().text()));
         if (query.isUpdate()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,

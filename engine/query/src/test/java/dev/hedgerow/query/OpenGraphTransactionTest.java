@@ -1,5 +1,7 @@
 package dev.hedgerow.query;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.hedgerow.kernel.Failure;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +25,14 @@ final class OpenGraphTransactionTest extends GraphTransactionTest {
 
             QueryFixture.refused(Failure.TRANSACTION_CONFLICT, () -> commit(transaction));
         }
+    }
+
+    @Test
+    void integerBesideAFloatIsStoredExactlyOrRefused() {
+        auto("CREATE (:Item {k: [9007199254740992, 0.5]})");
+
+        assertThatThrownBy(() -> auto("CREATE (:Item {k: [9007199254740993, 0.5]})"))
+                .hasMessageContaining("9007199254740993 in a list of floats");
     }
 
     @Test

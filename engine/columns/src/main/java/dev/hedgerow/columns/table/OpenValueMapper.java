@@ -66,10 +66,24 @@ public final class OpenValueMapper {
                                                 && number.scale() != 0));
         return list.stream()
                 .<@Nullable Object>map(each ->
-                        hasFloats && each instanceof BigDecimal number
-                                ? (Object) exactFloat(number)
-                                : each == null ? null : single(each))
+                        switch (each) {
+                            case null -> null;
+                            case BigDecimal number when hasFloats -> (Object) exactFloat(number);
+                            case Long number when hasFloats ->
+                                    (Object) exactFloat(number.longValue());
+                            default -> single(each);
+                        })
                 .toList();
+    }
+
+    private static double exactFloat(long number) {
+        double nearest = (double) number;
+        if (nearest == 0x1p63 || (long) nearest != number) {
+            throw new IllegalArgumentException(
+                    "the integer %d in a list of floats, which would round it; convert it with toFloat()"
+                            .formatted(number));
+        }
+        return nearest;
     }
 
     private static long exactInteger(BigDecimal number) {

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.plan;
 
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
+import dev.hedgerow.cypher.ast.Expression.CaseExpression;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.ListLiteral;
 import dev.hedgerow.cypher.ast.Expression.MapLiteral;
@@ -82,18 +83,40 @@ final class EarlyReads {
         return expression == null ? null : ExpressionTree.replace(expression, this::replacement);
     }
 
-    /** Null to look at the operands, which must need no local variable and no condition. */
+    /**
+     * Null to look at the operands. An expression moves as a whole if it can, and so stays lazy.
+     */
     private @Nullable Expression replacement(Expression expression) {
+        if (expression instanceof MapLiteral) {
+            return null;
+        }
+        return ExpressionTree.contains(expression, EarlyReads::searches)
+                        && !namesCreated(expression)
+                ? moved(expression)
+                : ExpressionTree.replace(expression, this::search);
+    }
+
+    /**
+     * Moves no more than it must, because an operand that is not needed must not fail. It descends
+     * only where no local variable is defined.
+     */
+    private @Nullable Expression search(Expression expression) {
         if (!ExpressionTree.contains(expression, EarlyReads::searches)) {
             return expression;
         }
-        if (expression instanceof MapLiteral
-                || !ReferencedVariables.among(expression, created).isEmpty()) {
-            return switch (expression) {
-                case MapLiteral _, ListLiteral _, BinaryOperation _, FunctionCall _ -> null;
-                default -> expression;
-            };
-        }
+        return switch (expression) {
+            case FunctionCall call when searches(call) && !namesCreated(call) -> moved(call);
+            case MapLiteral _, ListLiteral _, BinaryOperation _, FunctionCall _, CaseExpression _ ->
+                    null;
+            default -> namesCreated(expression) ? expression : moved(expression);
+        };
+    }
+
+    private boolean namesCreated(Expression expression) {
+        return !ReferencedVariables.among(expression, created).isEmpty();
+    }
+
+    private Expression moved(Expression expression) {
         Slot slot = context.slot(Slot.Kind.VALUE);
         String name = " early " + slot.index();
         assignments.add(new SlotAssignment(slot, expressions.compile(expression, outer)));

@@ -418,7 +418,10 @@ public final class CheckedTransaction implements AutoCloseable {
                         failure,
                         Failure.OUTCOME_UNKNOWN,
                         "The statement is committed, but the rest of its result cannot be read: %s. Do not repeat it."
-                                .formatted(failure.failure().sentence()));
+                                .formatted(
+                                        failure.failure() == Failure.TRANSACTION_CONFLICT
+                                                ? "The node needed the memory of its version"
+                                                : failure.failure().sentence()));
     }
 
     /**
