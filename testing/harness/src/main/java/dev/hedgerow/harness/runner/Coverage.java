@@ -42,6 +42,10 @@ final class Coverage {
                 command.addAll(List.of("--classfiles", module + "/target/classes"));
             }
         }
+        if (!command.contains("--classfiles")) {
+            // Only modules of tests have run, and JaCoCo rejects a report of nothing.
+            return;
+        }
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
             throw new IOException("JaCoCo could not write the report of " + data);
         }
