@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
-from typing import Any
+from typing import Any, overload
 
 from ._json import build
 from ._transport import Call, Transport, new_key, path
@@ -49,6 +49,10 @@ def lifetime_json(ttl: timedelta | None, delete_on_merge: bool) -> dict[str, Any
     return {"ttlSeconds": seconds, "deleteOnMerge": delete_on_merge or None}
 
 
+@overload
+def _names(names: Sequence[str]) -> list[str]: ...
+@overload
+def _names(names: None) -> None: ...
 def _names(names: Sequence[str] | None) -> list[str] | None:
     """A string is one name, and not a sequence of letters."""
     return None if names is None else [names] if isinstance(names, str) else list(names)
