@@ -10,6 +10,7 @@ from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
+from zoneinfo import ZoneInfo
 
 import networkx
 import pandas
@@ -309,7 +310,7 @@ def test_zone_of_a_load_gives_local_times_their_instants(db: hedgerow.Client) ->
     days = pandas.DataFrame({"at": [winter, summer], "text": ["2026-01-01T00:00:00", None]})
     edges = [{"from": winter, "to": summer}]
     graph.load({"Day": days}, {"NEXT": edges}, zone="Europe/Berlin")
-    graph.load({"Day": [{"at": winter, "more": [summer]}]}, zone="Europe/Berlin")
+    graph.load({"Day": [{"at": winter, "more": [summer]}]}, zone=ZoneInfo("Europe/Berlin"))
     first, second = (
         each.replace(tzinfo=timezone(timedelta(hours=hours)))
         for each, hours in ((winter, 1), (summer, 2))

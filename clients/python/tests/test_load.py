@@ -49,6 +49,12 @@ def test_frame_returns_as_it_was_loaded(shop: Graph, data: Any) -> None:
     assert {name: result.column(name) for name in ROWS} == ROWS
 
 
+def test_small_decimal_becomes_its_plain_text(shop: Graph) -> None:
+    shop.load({"Customer": [{"id_": Decimal("0.00000000")}]})
+
+    assert shop.query("MATCH (c:Customer) RETURN c.id_")[0] == ("0.00000000",)
+
+
 def test_modes(shop: Graph) -> None:
     shop.load({"Customer": [{"id_": "a", "email": "a@x.org", "visits": 1}, {"id_": "b"}]})
 

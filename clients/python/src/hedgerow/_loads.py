@@ -127,7 +127,7 @@ class Load:
             "mode": self.mode,
             "preview": str(self.preview).lower(),
             **({"message": self.message} if self.message else {}),
-            **({} if zone is None else {"zone": str(zone)}),
+            **({} if zone is None else {"zone": zone}),
         }
         with ExitStack() as stack:
             files: list[tuple[str, IO[bytes]]] = []

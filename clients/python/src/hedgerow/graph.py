@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
+from zoneinfo import ZoneInfo
 
 from . import _loads
 from ._frames import Frame
@@ -329,7 +330,7 @@ class Graph:
         at: str = "main",
         mode: Literal["merge", "replace", "insert", "sync"] = "merge",
         keys: Mapping[str, str] | None = None,
-        zone: str | None = None,
+        zone: str | ZoneInfo | None = None,
         preview: bool = False,
         message: str | None = None,
         progress: bool | None = None,
@@ -367,7 +368,8 @@ class Graph:
                 fix="pass them by name, as in load({'Customer': frame})",
             )
         load = _loads.Load(self, at, mode, preview, message, progress, key or new_key())
-        return load.frames(nodes or {}, edges or {}, keys or {}, zone)
+        name = None if zone is None else str(zone)
+        return load.frames(nodes or {}, edges or {}, keys or {}, name)
 
     def load_networkx(
         self,

@@ -138,8 +138,8 @@ public final class RuleCommands implements PlainCommand.Group {
                             description =
                                     "A label or relationship type that may change; default: any")
                     @Nullable List<String> labels,
-            @Mixin ExistingRows existing,
-            @Option(names = "--off", description = "Remove the rule") boolean off) {
+            @Option(names = "--off", description = "Remove the rule") boolean off,
+            @Mixin ExistingRows existing) {
         Optional<List<String>> allowed = Optional.ofNullable(labels);
         var properties = Optional.ofNullable(existing.updates).map(RuleCommands::byLabel);
         Optional<List<String>> types = Optional.ofNullable(existing.attach);

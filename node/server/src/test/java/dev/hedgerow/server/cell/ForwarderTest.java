@@ -164,7 +164,7 @@ class ForwarderTest {
         assertThatThrownBy(() ->
                         IntStream.range(0, 1_000)
                                 .forEach(_ -> client.open(peer, member, caller("greedy"), true)))
-                .hasMessageContaining("the token greedy");
+                .hasMessageContaining("the token default/greedy");
 
         client.open(peer, member, caller("greedy"), false).close();
         client.open(peer, member, caller("other"), true).close();

@@ -162,10 +162,10 @@ final class CsvFilesTest {
 
         var open =
                 Stream.generate(() -> files.open("file:///long", ',', ResourceAccount.UNLIMITED))
-                        .limit(CsvFiles.OPEN_MAX)
+                        .limit(CsvFiles.OPEN_MAX / 2)
                         .toList();
         assertThatThrownBy(() -> read(files, "file:///long"))
-                .hasMessageContaining("Try again later");
+                .hasMessageContaining("the 64 CSV files of this token. Try again later");
         open.forEach(CsvSource.Records::close);
         assertThat(read(files, "file:///long")).isNotEmpty();
     }
