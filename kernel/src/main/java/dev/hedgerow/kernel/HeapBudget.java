@@ -7,7 +7,9 @@ package dev.hedgerow.kernel;
  */
 public enum HeapBudget {
     /** Versions of graphs, their search indexes, and the results of merge previews. */
-    GRAPHS(33),
+    GRAPHS(32),
+    /** Which ancestors of deep branches have which keys. */
+    LAYERS(1),
     /** The rows of queries, transactions, loads, merges and imports, and projections. */
     WORKING(25),
     /** The bodies and responses of REST and MCP, and the messages of Bolt. */

@@ -15,11 +15,7 @@ import java.util.Optional;
  */
 record VersionTarget(Graph graph, GraphView view, boolean asHead) {
     static VersionTarget of(Graph graph, ViewAddress at, GraphView view) {
-        return new VersionTarget(
-                graph,
-                view,
-                at instanceof ViewAddress.Head(String name)
-                        && name.equals(view.lineage().tip().name()));
+        return new VersionTarget(graph, view, at instanceof ViewAddress.Head && view.ownsCommit());
     }
 
     VersionTask task() {

@@ -163,6 +163,7 @@ public final class Queries {
     }
 
     private boolean purge(GraphId graph) {
+        graphs.purgeSummaries(graph);
         return versions.purge(graph, scheduler.spills().purge(graph));
     }
 

@@ -72,14 +72,15 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares random histories with a model: a DAG of commits with complete states, merged like git's
  * recursive strategy. Between writes and merges, branches are deleted, created again and forked
  * from earlier commits, schemas change in every direction, earlier states are restored, commits are
- * tagged, reverted and cherry-picked, releases are pinned, and the retention passes. The model
- * forgets nothing, so none of this may change the result of a merge. At the end, a dump and a fork
- * have the same states.
+ * tagged, reverted and cherry-picked, chains grow deeper than 40 and lose inner branches, releases
+ * are pinned, and the retention passes. The model forgets nothing, so none of this may change the
+ * result of a merge. At the end, a dump and a fork have the same states.
  */
 class MergeModelTest {
     private static final int ROWS = 5;
     private static final int BRANCHES = 5;
     private static final int STEPS = 70;
+    private static final int DEEP = 40;
 
     @TempDir private Path folder;
 
@@ -131,7 +132,9 @@ class MergeModelTest {
                         "cherry-pick",
                         "revert of a schema",
                         "merged tag",
-                        "left out");
+                        "left out",
+                        "deep",
+                        "deleted inner branch");
     }
 
     /** The same commits in the graph and in the model. */
@@ -153,6 +156,10 @@ class MergeModelTest {
         private final Set<String> seen = new HashSet<>();
         private final boolean evolves;
         private final boolean forgets;
+
+        /** Rows are left out only in histories without reverts and cherry-picks. */
+        private final boolean picks;
+
         private int versions;
         private int merged;
         private int refused;
@@ -171,6 +178,7 @@ class MergeModelTest {
             this.context = context;
             evolves = random.nextInt(3) > 0;
             forgets = random.nextBoolean();
+            picks = random.nextInt(4) > 0;
             var environment = Environment.system();
             graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
             graph =
@@ -201,8 +209,12 @@ class MergeModelTest {
         void play() {
 
             try {
+                int grows = random.nextInt(10 * STEPS);
                 for (int step = 0; step < STEPS; step++) {
                     String branch = one();
+                    if (step == grows) {
+                        grow(branch);
+                    }
                     switch (random.nextInt(-6, evolves ? 28 : 24)) {
                         case -6 -> leaveOut(branch, one());
                         case -5 -> tag("t" + random.nextInt(3), branch);
@@ -261,6 +273,10 @@ class MergeModelTest {
             while (random.nextInt(4) == 0 && !at.parents().isEmpty()) {
                 at = at.parents().getFirst();
             }
+            fork(name, from, at);
+        }
+
+        private void fork(String name, String from, Version at) {
             boolean earlier = !at.equals(head(from));
             if (earlier && store.oldestReadable().isAfter(at.commit())) {
                 return;
@@ -275,6 +291,31 @@ class MergeModelTest {
             heads.put(name, at);
             parents.put(name, from);
             check(name);
+        }
+
+        /** Forks a chain, in which names recur because most of its branches are deleted again. */
+        private void grow(String root) {
+            String tip = root;
+            for (int level = 0; level < 2 * DEEP; level++) {
+                String next = "c" + level % 3;
+                if (heads.containsKey(next) && random.nextInt(12) == 0) {
+                    next = "kept" + level;
+                } else if (heads.containsKey(next)) {
+                    delete(next);
+                }
+                fork(next, tip, head(tip));
+                tip = next;
+                switch (random.nextInt(10)) {
+                    case 0 -> merge(one(), tip);
+                    case 1 -> merge(tip, one());
+                    case 2 -> collect();
+                    case 3 -> leaveOut(tip, one());
+                    default -> write(tip, Optional.empty());
+                }
+            }
+            if (graph.lineage(head(tip).commit()).tip().depth() > DEEP) {
+                seen.add("deep");
+            }
         }
 
         /** Creates the tag. If it exists, it is merged into the branch or deleted. */
@@ -357,12 +398,18 @@ class MergeModelTest {
         }
 
         private void delete(String branch) {
-            if (!branch.equals("main") && !parents.containsValue(branch)) {
+            if (!branch.equals("main")) {
                 story.add("delete " + branch);
                 graph.deleteBranch(branch);
                 queries.drop(graph.id(), branch);
                 heads.remove(branch);
-                parents.remove(branch);
+                if (parents.containsValue(branch)) {
+                    seen.add("deleted inner branch");
+                }
+                String parent = parents.remove(branch);
+                parents.replaceAll((_, each) -> each.equals(branch) ? parent : each);
+                parents.forEach(
+                        (name, each) -> assertThat(graph.branch(name).parent()).contains(each));
                 releases.remove(branch);
             }
         }
@@ -668,7 +715,7 @@ class MergeModelTest {
             while (random.nextInt(3) > 0 && !commit.parents().isEmpty()) {
                 commit = commit.parents().getFirst();
             }
-            if (collected || commit.parents().isEmpty()) {
+            if (collected || !picks || commit.parents().isEmpty()) {
                 return;
             }
             // undoing the drop of a property that is back changes no row, which the model's states

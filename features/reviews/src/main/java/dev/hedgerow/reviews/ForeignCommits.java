@@ -7,7 +7,6 @@ import dev.hedgerow.core.RestrictedTokens;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
@@ -43,50 +42,47 @@ record ForeignCommits(Core core) {
      * @param isReview whether a person's branch is suspect too, and not only an agent's
      */
     static Optional<String> obstacle(Graph graph, MergeRequest merge, boolean isReview) {
-        Optional<Branch> found = graph.findBranch(merge.from());
-        if (found.isEmpty()) {
-            CommitTimestamp tagged = graph.tag(merge.from()).commit();
-            return ofOrigin(graph, graph.lineage(tagged).tip().name(), tagged, merge.into());
-        }
-        Branch from = found.get();
         Branch into = graph.branch(merge.into());
-        boolean isOfAgent = from.rules().isPrivate();
-        if (from.rules().isProtected()) {
+        Optional<Branch> from = graph.findBranch(merge.from());
+        if (from.filter(each -> each.rules().isProtected()).isPresent()) {
             return Optional.empty();
         }
+        if (from.filter(each -> isSuspect(each, into, isReview)).isPresent()) {
+            return obstacle(graph, merge, from.get());
+        }
+        // A tag or a fork of an agent's branch brings whatever that branch would have brought.
+        return graph.inheritedBy(merge).stream()
+                .takeWhile(each ->
+                        each.branch().parent().isPresent() && !each.branch().rules().isProtected())
+                .filter(each -> isSuspect(each.branch(), into, false))
+                .findFirst()
+                .flatMap(each ->
+                        obstacle(
+                                graph,
+                                merge.part(Optional.of(MergeRequest.Part.upTo(each.upTo()))),
+                                each.branch()));
+    }
+
+    private static boolean isSuspect(Branch from, Branch into, boolean isReview) {
+        boolean isOfAgent = from.rules().isPrivate();
         // The user who has created main has not entrusted it to every agent of theirs.
         boolean hasOneOwner =
                 from.owner().equals(into.owner()) && (!isOfAgent || into.rules().isPrivate());
-        if ((isReview || isOfAgent) && !hasOneOwner) {
-            return graph.thirdBranches(merge, each -> !each.owner().equals(from.owner())).stream()
-                    .filter(each -> each.holder().isPresent())
-                    .findFirst()
-                    .map(each -> advice(merge, each));
-        }
-        return from.parent().flatMap(parent -> ofOrigin(graph, parent, from.fork(), merge.into()));
+        return (isReview || isOfAgent) && !hasOneOwner;
     }
 
-    /** A tag or a fork of an agent's branch brings whatever that branch would have brought. */
-    private static Optional<String> ofOrigin(
-            Graph graph, String origin, CommitTimestamp at, String into) {
-        return origin.equals(into)
-                        || origin.equals(Branch.MAIN)
-                        || graph.findBranch(origin)
-                                .filter(each -> !each.created().isAfter(at))
-                                .isEmpty()
-                ? Optional.empty()
-                : obstacle(
-                        graph,
-                        MergeRequest.of(origin, into, "")
-                                .part(Optional.of(MergeRequest.Part.upTo(at))),
-                        false);
+    private static Optional<String> obstacle(Graph graph, MergeRequest merge, Branch suspect) {
+        return graph.thirdBranches(merge, each -> !each.owner().equals(suspect.owner())).stream()
+                .filter(each -> each.holder().isPresent())
+                .findFirst()
+                .map(each -> advice(suspect, merge, each));
     }
 
-    private static String advice(MergeRequest merge, Branch.Third brought) {
+    private static String advice(Branch suspect, MergeRequest merge, Branch.Third brought) {
         String holder = brought.holder().orElseThrow();
         return "%s brings commits of %s (by %s) that %s lacks. Merge %s into %s first, or cherry-pick the wanted commits onto a new branch"
                 .formatted(
-                        merge.from(),
+                        suspect.name(),
                         brought.branch().name(),
                         brought.branch().owner(),
                         merge.into(),

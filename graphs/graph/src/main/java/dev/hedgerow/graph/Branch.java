@@ -10,7 +10,8 @@ import java.util.Optional;
  * A branch: a line of commits that starts at a commit of its parent.
  *
  * @param name unique in the graph while the branch exists
- * @param parent the branch from which it was created; empty for main
+ * @param parent the branch from which it was created or, once that is deleted, the parent of that
+ *     one; empty for main
  * @param fork the newest commit that it inherits from its parent
  * @param created the commit that created it, whose time is the time of creation
  * @param actor who created it
@@ -39,6 +40,9 @@ public record Branch(
      * @param holder a live branch that contains some of these commits; itself if it can be
      */
     public record Third(Branch branch, Optional<String> holder) {}
+
+    /** An ancestor, live or deleted, and the timestamp up to which a fork has its commits. */
+    public record Inherited(Branch branch, CommitTimestamp upTo) {}
 
     /**
      * A permanent name for a commit. A tag can be read wherever a branch can, and keeps its commit

@@ -64,44 +64,21 @@ public record Commit(
      * graph, through whichever branch or address the state is read.
      *
      * @param epoch grows when an erasure changes the commits of the graph
-     * @param segments the branch on which the commit was made, then its ancestors up to main
+     * @param tip the branch on which the commit was made, up to the commit
      */
-    public record Lineage(int schemaVersion, long epoch, List<Segment> segments) {
-        public Lineage {
-            segments = List.copyOf(segments);
-        }
-
-        /**
-         * The commits of one branch up to a timestamp.
-         *
-         * @param branch its number, which unlike its name is never reused
-         */
-        public record Segment(long branch, String name, CommitTimestamp upTo) {}
-
+    public record Lineage(int schemaVersion, long epoch, Segment tip) {
         public CommitTimestamp commit() {
-            return tip().upTo();
-        }
-
-        /** The segment that ends with the commit. */
-        public Segment tip() {
-            return segments.getFirst();
+            return tip.upTo();
         }
 
         /** Whether the branch is that of the commit, or an ancestor of it. */
         public boolean follows(long branch) {
-            return segments.stream().anyMatch(each -> each.branch() == branch);
+            return !tip.upTo(branch).equals(CommitTimestamp.ZERO);
         }
 
         /** The newest timestamp up to which both lineages have the same commits. */
         public CommitTimestamp commonUntil(Lineage other) {
-            for (Segment ours : segments) {
-                for (Segment theirs : other.segments) {
-                    if (ours.branch() == theirs.branch()) {
-                        return ours.upTo().isAfter(theirs.upTo()) ? theirs.upTo() : ours.upTo();
-                    }
-                }
-            }
-            throw new IllegalStateException("every branch comes from main");
+            return tip.commonUntil(other.tip);
         }
     }
 

@@ -297,6 +297,14 @@ public final class Graph {
         return MissingCommits.thirdBranches(graphContext, merge, isOfInterest);
     }
 
+    /**
+     * The ancestors of a merge's source, also deleted ones, that the target lacks; the nearest
+     * first.
+     */
+    public List<Branch.Inherited> inheritedBy(MergeRequest merge) {
+        return MissingCommits.inheritedBy(graphContext, merge);
+    }
+
     /** Whether a matching actor made a commit that {@code in} contains and {@code of} does not. */
     public boolean hasMissingCommitBy(Predicate<String> actor, String in, String of) {
         return MissingCommits.anyBy(graphContext, in, of, actor);
@@ -311,11 +319,10 @@ public final class Graph {
     }
 
     /**
-     * Deletes a branch. Later merges of other branches have the same result as without the
-     * deletion.
+     * Deletes a branch. Its forks keep their state and history, and get its parent as theirs. Later
+     * merges of other branches have the same result as without the deletion.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE for main and for the parent of
-     *     other branches
+     * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE for main
      */
     public void deleteBranch(String name) {
         graphContext
@@ -325,6 +332,19 @@ public final class Graph {
                     return name;
                 });
         purgeDeletedBranches();
+    }
+
+    /**
+     * The branches that have this one as their parent, oldest first. A transaction that reads them
+     * conflicts with a new one.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE for main, because they are listed
+     *     for a deletion
+     */
+    public List<Branch> forks(Reader reader, String name) {
+        return branches.children(reader, BranchRecord.read(reader, id(), name)).stream()
+                .map(BranchRecord::branch)
+                .toList();
     }
 
     /**
@@ -382,7 +402,10 @@ public final class Graph {
         return merger.preview(request, listing, Optional.of(into));
     }
 
-    /** Returns the merge base, unless it is merged from several states or on a deleted branch. */
+    /**
+     * Returns the merge base, unless it is merged from several states, or on a deleted branch that
+     * is no ancestor of the source.
+     */
     public Optional<ViewAddress> mergeBase(String from, String into) {
         return merger.base(from, into);
     }

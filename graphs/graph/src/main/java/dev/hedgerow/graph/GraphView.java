@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -82,11 +83,10 @@ public final class GraphView implements AutoCloseable {
     public Commit.Lineage lineage() {
         if (lineage == null) {
             lineage =
-                    CommitPath.lineage(
-                            open.branch(),
-                            commit(),
+                    new Commit.Lineage(
                             schema().version(),
-                            ErasedRows.epoch(open.now(), context.id()));
+                            ErasedRows.epoch(open.now(), context.id()),
+                            branchOverlay.lineage().asOf(commit()));
         }
         return lineage;
     }
@@ -96,24 +96,27 @@ public final class GraphView implements AutoCloseable {
      * #commit}.
      */
     public boolean follows(CommitTimestamp earlier) {
-        for (Layer layer : branchOverlay.layers()) {
-            if (layer.reader().stamp().isAfter(earlier)
-                    && layer.reader()
-                            .appended(
-                                    layer.space().commit(earlier),
-                                    earlier,
-                                    layer.space().commit(commit()))
-                            .iterator()
-                            .hasNext()) {
+        for (Segment segment : branchOverlay.lineage().since(earlier)) {
+            Layer layer = branchOverlay.layer(segment);
+            if (layer.reader()
+                    .appended(
+                            layer.space().commit(earlier), earlier, layer.space().commit(commit()))
+                    .iterator()
+                    .hasNext()) {
                 return false;
             }
         }
         return true;
     }
 
+    /** Whether {@link #commit} was made on the branch of the view, and is not inherited. */
+    public boolean ownsCommit() {
+        return lineage().tip().branch() == open.branch().number();
+    }
+
     /** Opens the state at which the branch of {@link #commit} was forked. It must not be main. */
     public GraphView forkPoint() {
-        CommitTimestamp fork = lineage().segments().get(1).upTo();
+        CommitTimestamp fork = Objects.requireNonNull(lineage().tip().base()).upTo();
         return of(context, BranchSnapshot.open(context, open.branch(), fork));
     }
 
@@ -332,10 +335,17 @@ public final class GraphView implements AutoCloseable {
 
     /** The number of nodes or edges of the type, from stored counters and without a scan. */
     public long count(EntityType type) {
-        return branchOverlay.count(type)
-                - branchOverlay.layers().stream()
-                        .mapToLong(layer -> ErasedRows.counted(open.now(), layer, type.number()))
-                        .sum();
+        long erased =
+                ErasedRows.edits(open.now(), context.id()) == 0
+                        ? 0
+                        : branchOverlay
+                                .lineage()
+                                .downwards()
+                                .mapToLong(each ->
+                                        ErasedRows.counted(
+                                                open.now(), context.id(), each, type.number()))
+                                .sum();
+        return branchOverlay.count(type) - erased;
     }
 
     /** The number of all nodes and edges. */

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.archive.StagedGraph;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.erase.VectorSweep;
+import dev.hedgerow.graph.storage.Ancestry;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -17,12 +18,14 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.KeySummaries;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.StoredVectors;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.Schema;
@@ -67,6 +70,8 @@ public final class Graphs {
     private final Ids ids;
     private final LoadRequest.Limits loads;
     private final SchemaVersions schemas;
+    private final Ancestry ancestry;
+    private final KeySummaries summaries;
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
     private volatile Branch.Backfills backfills = (_, _, _) -> {};
@@ -87,6 +92,8 @@ public final class Graphs {
             LoadRequest.Limits loads,
             Schemas.Expressions expressions) {
         this.schemas = new SchemaVersions(expressions);
+        this.ancestry = new Ancestry(store);
+        this.summaries = new KeySummaries(environment.clock(), HeapBudget.LAYERS.bytes());
         this.loads = loads;
         this.store = store;
         this.environment = environment.withTime(store::time);
@@ -230,9 +237,22 @@ public final class Graphs {
         return graph.id();
     }
 
-    private GraphContext context(GraphId id) {
+    /** Forgets what this node has derived from the keys of a graph, after an erasure. */
+    public void purgeSummaries(GraphId id) {
+        summaries.purge(id);
+    }
+
+    GraphContext context(GraphId id) {
         return new GraphContext(
-                id, store, environment, schemas, loads, on -> writes.accept(id, on), backfills);
+                id,
+                store,
+                environment,
+                schemas,
+                ancestry,
+                summaries,
+                loads,
+                on -> writes.accept(id, on),
+                backfills);
     }
 
     /**

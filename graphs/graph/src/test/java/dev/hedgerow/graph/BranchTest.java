@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs.CreateGraph;
-import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -90,7 +89,7 @@ class BranchTest {
     }
 
     @EveryStore
-    void branchesAreListedAndDeletedButNotBelowOthers(StoreKind kind) {
+    void branchesAreListedAndDeletedButNotMain(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             test.commit(test.person("ann"));
             test.graph.createBranch(CreateBranch.of("a", "ann"));
@@ -103,10 +102,10 @@ class BranchTest {
             assertThat(test.graph.branches(Optional.of("a"), 1))
                     .extracting(Branch::name)
                     .containsExactly("b");
-            fails(Failure.WRONG_STATE, () -> test.graph.deleteBranch("a"));
+
             fails(Failure.WRONG_STATE, () -> test.graph.deleteBranch(Branch.MAIN));
-            test.graph.deleteBranch("b");
             test.graph.deleteBranch("a");
+            test.graph.deleteBranch("b");
             fails(Failure.BRANCH_NOT_FOUND, () -> test.state("a"));
 
             test.graph.createBranch(CreateBranch.of("a", "ann"));
@@ -132,25 +131,6 @@ class BranchTest {
                         Failure.INVALID_REQUEST,
                         () -> test.graph.createBranch(CreateBranch.of(name, "ann")));
             }
-        }
-    }
-
-    @EveryStore
-    void branchesOfBranchesHaveALimit(StoreKind kind) {
-        try (var test = new TestGraph(kind, folder)) {
-            test.commit(test.person("ann"));
-            String parent = Branch.MAIN;
-            for (int i = 1; i < BranchRecord.DEPTH_MAX; i++) {
-                test.graph.createBranch(
-                        CreateBranch.of("b" + i, "ann").from(new ViewAddress.Head(parent)));
-                parent = "b" + i;
-                test.commitTo(parent, test.person(parent));
-            }
-            assertThat(test.state(parent)).hasSize(BranchRecord.DEPTH_MAX);
-            var deepest = new ViewAddress.Head(parent);
-            fails(
-                    Failure.LIMIT_EXCEEDED,
-                    () -> test.graph.createBranch(CreateBranch.of("deep", "ann").from(deepest)));
         }
     }
 

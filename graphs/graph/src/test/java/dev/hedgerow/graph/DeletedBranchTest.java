@@ -3,7 +3,6 @@ package dev.hedgerow.graph;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
-import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -255,10 +254,7 @@ final class DeletedBranchTest {
 
         private void delete(String name) {
             boolean isTag = tags.contains(name);
-            if (name.equals(Branch.MAIN)
-                    || (!isTag
-                            && branches.stream()
-                                    .anyMatch(each -> ancestors(each).contains(name)))) {
+            if (name.equals(Branch.MAIN)) {
                 return;
             }
             story.add("delete " + name);
@@ -272,16 +268,6 @@ final class DeletedBranchTest {
             List<Object> before = answers(test.graph);
             var _ = test.store.collect();
             assertThat(answers(test.graph)).isEqualTo(before);
-        }
-
-        private List<String> ancestors(String branch) {
-            return test
-                    .store
-                    .transact(tx -> BranchRecord.read(tx, test.graph.id(), branch))
-                    .ancestors()
-                    .stream()
-                    .map(BranchRecord.Ancestor::name)
-                    .toList();
         }
 
         /** All states, the histories through merges, and conflicts with their origins. */

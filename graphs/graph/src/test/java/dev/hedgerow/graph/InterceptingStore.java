@@ -26,6 +26,8 @@ public final class InterceptingStore extends ForwardingStore {
     private final AtomicReference<@Nullable Runnable> beforeCommit = new AtomicReference<>();
     private final AtomicInteger runs = new AtomicInteger();
     private final AtomicInteger reads = new AtomicInteger();
+    private final ReadCount accesses = new ReadCount();
+    private volatile boolean countsAccesses;
     private volatile boolean losesReply;
     private volatile UnaryOperator<Transaction> wrapping = UnaryOperator.identity();
 
@@ -59,7 +61,10 @@ public final class InterceptingStore extends ForwardingStore {
                 super.transact(
                         options,
                         tx -> {
-                            T value = function.apply(wrapping.apply(tx));
+                            T value =
+                                    function.apply(
+                                            wrapping.apply(
+                                                    countsAccesses ? accesses.counting(tx) : tx));
                             Runnable action = beforeCommit.getAndSet(null);
                             if (action != null) {
                                 action.run();
@@ -80,14 +85,26 @@ public final class InterceptingStore extends ForwardingStore {
         return reads.getAndSet(0);
     }
 
+    /** The reads of transactions and snapshots, as {@link ReadCount} counts them. */
+    int accessesOf(Runnable work) {
+        countsAccesses = true;
+        work.run();
+        countsAccesses = false;
+        return accesses.take();
+    }
+
+    private Snapshot counted(Snapshot snapshot) {
+        return countsAccesses ? accesses.counting(snapshot) : new Counted(snapshot);
+    }
+
     @Override
     public Snapshot snapshot() {
-        return new Counted(super.snapshot());
+        return counted(super.snapshot());
     }
 
     @Override
     public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
-        return new Counted(super.snapshot(keys, at));
+        return counted(super.snapshot(keys, at));
     }
 
     /** A snapshot whose reads are counted. */

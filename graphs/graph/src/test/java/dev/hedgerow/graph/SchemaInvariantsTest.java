@@ -390,7 +390,9 @@ class SchemaInvariantsTest {
             test.store.transact(tx -> {
                 var stored =
                         BranchOverlay.snapshot(
-                                graph.id(), BranchRecord.read(tx, graph.id(), branch), tx);
+                                test.graphs.context(graph.id()),
+                                BranchRecord.read(tx, graph.id(), branch),
+                                tx);
                 for (TypeRowCodec type : rows.all()) {
                     for (Constraint.Unique unique : type.uniques()) {
                         var expected = new ArrayList<Tuple>();

@@ -222,9 +222,10 @@ public final class StagedDump extends StagedGraph {
                 var _ = new HashKey(entry.tuple().number(0), entry.tuple().number(1));
                 hasHashKey |= key.size() == 2;
             }
+            case "bf" -> past(entry.tuple().stamp(2));
             case "b", "g" -> {
                 var branch = BranchRecord.decode(BranchName.checked(key.string(2)), entry.tuple());
-                branch.ancestors().forEach(each -> past(each.upTo()));
+                branch.fork().ifPresent(fork -> past(fork.base().upTo()));
                 if (kind.equals("b") && branch.name().equals(Branch.MAIN)) {
                     created = past(branch.created());
                     // the newest version comes first
@@ -297,6 +298,8 @@ public final class StagedDump extends StagedGraph {
                         context.store(),
                         context.environment(),
                         context.schemas(),
+                        context.ancestry(),
+                        context.summaries(),
                         context.loads(),
                         _ -> {},
                         (_, _, _) -> {});

@@ -1,16 +1,19 @@
 package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Segment;
+import dev.hedgerow.graph.storage.Ancestry;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
@@ -26,37 +29,36 @@ import java.util.TreeSet;
  * <p>The <em>successors</em> of a branch are its forks and the branches into which it was merged. A
  * deleted branch with one successor is never a best common ancestor again: whatever contains one of
  * its commits also contains a later commit of the successor. It is dropped, and its predecessors
- * get its successor instead. With several successors it is <em>detached</em>: it loses its name and
- * keeps its rows, like Git's commits after their ref is deleted, until all but one of them are
- * dropped, or no named branch or tag has its commits. It also stays detached while its only
- * successor is a private branch of another owner, so that a merge can tell whose commits it brings.
- * {@link DroppedBranches} frees the space.
+ * get its successor instead. With a fork or several successors it is <em>detached</em>: it loses
+ * its name and keeps its rows, like Git's commits after their ref is deleted, until all but one of
+ * them are dropped, or no named branch or tag has its commits. It also stays detached while its
+ * only successor is a private branch of another owner, so that a merge can tell whose commits it
+ * brings. {@link DroppedBranches} frees the space.
  *
  * <p>The names of the protected timestamps are in the key space of the branch that needs them. A
  * fork of a head shares the merge bases of its ancestors, and gets its own protection only when one
  * of them moves on (copy-on-write).
  */
 public final class BranchRetention {
+    /** A transaction examines so many branches. The others wait in a queue, for {@link #resume}. */
+    private static final int EXAMINED_MAX = 100;
+
+    /** Branches that keep each other are found up to this number. */
+    private static final int CYCLE_MAX = 1_000;
+
     private BranchRetention() {}
 
-    /** The retained branches and tags that read the rows of this one. */
-    public static List<BranchRecord> descendants(Transaction tx, GraphId graph, long number) {
-        return number != BranchRecord.MAIN
-                        && successors(tx, graph, number).stream()
-                                .allMatch(each -> each == BranchRecord.MAIN)
-                ? List.of()
-                : RetainedBranches.readAll(tx, graph).values().stream()
-                        .filter(each -> each.descendsFrom(number))
-                        .toList();
-    }
-
-    /** Protects the versions of the ancestors that a new branch sees. */
-    static void keepForks(Transaction tx, GraphId graph, BranchRecord branch) {
-        var space = new BranchKeys(graph, branch.number());
-        for (var ancestor : branch.ancestors()) {
-            tx.protect(space.keptFork(ancestor.branch()), GraphKeys.all(graph), ancestor.upTo());
-        }
-        addSuccessor(tx, graph, branch.ancestors().getFirst().branch(), branch.number());
+    /** Retains a new branch or tag and its base. The base in turn keeps the ancestors below it. */
+    static void keep(Transaction tx, GraphId graph, BranchRecord branch, Segment base) {
+        tx.put(GraphKeys.retainedBranch(graph, branch.number()), Tuple.of(branch.name()));
+        tx.protect(
+                new BranchKeys(graph, branch.number()).keptFork(),
+                GraphKeys.all(graph),
+                base.upTo());
+        Ancestry.addFork(tx, graph, base);
+        // a concurrent drop of the base would miss this successor
+        tx.addReadConflict(GraphKeys.retainedBranch(graph, base.branch()));
+        addSuccessor(tx, graph, base.branch(), branch.number());
     }
 
     /** Records that a branch got commits of another one. */
@@ -90,48 +92,60 @@ public final class BranchRetention {
         }
     }
 
-    /** Detaches a branch that has lost its name, and drops the branches that no merge can need. */
-    static void release(Transaction tx, GraphId graph, BranchRecord deleted) {
+    /** Retains a branch that has lost its name. */
+    static void detach(Transaction tx, GraphId graph, BranchRecord deleted) {
         tx.put(
                 GraphKeys.detachedBranch(graph, deleted.number()),
                 Tuple.of(deleted.name(), deleted.value(false)));
-        var retained = new RetainedBranches(tx, graph, List.of(deleted));
-        var open = new ArrayDeque<>(List.of(deleted.number()));
-        while (!open.isEmpty()) {
-            long number = open.pop();
+    }
+
+    /**
+     * Drops a detached branch if no fork or merge can need it, and then examines its predecessors.
+     */
+    static void release(Transaction tx, GraphId graph, long first) {
+        var open = new TreeSet<>(List.of(first));
+        for (int examined = 0; examined < EXAMINED_MAX && !open.isEmpty(); examined++) {
+            // a fork is newer than its base, and goes first
+            long number = open.removeLast();
             Optional<BranchRecord> detached = RetainedBranches.detached(tx, graph, number);
             if (detached.isEmpty()) {
                 continue;
             }
             List<BranchRecord> successors =
-                    successors(tx, graph, number).stream()
-                            .flatMap(each -> retained.find(each).stream())
+                    RetainedBranches.successors(tx, graph, number, 0).stream()
+                            .flatMap(each -> RetainedBranches.find(tx, graph, each).stream())
+                            .limit(2)
                             .toList();
-            // a fork is a successor
             if (successors.size() <= 1
                     && successors.stream()
                             .noneMatch(each ->
-                                    each.descendsFrom(number)
+                                    each.isForkOf(number)
                                             || isForeign(each.branch(), detached.get().branch()))) {
-                retained.dropped(number);
                 open.addAll(drop(tx, graph, detached.get(), successors));
                 continue;
             }
             for (BranchRecord unreachable : unreachable(tx, graph, number)) {
-                retained.dropped(unreachable.number());
+                examined++;
                 open.addAll(drop(tx, graph, unreachable, List.of()));
             }
         }
+        open.forEach(number -> tx.put(GraphKeys.releasedBranch(graph, number), Tuple.of()));
+    }
+
+    /** Continues with the queue of {@link #release}. Returns false if it was empty. */
+    static boolean resume(Transaction tx, GraphId graph) {
+        List<Entry> next =
+                tx.scan(GraphKeys.releasedBranches(graph), 1, Reader.Direction.DESCENDING);
+        for (Entry queued : next) {
+            tx.delete(queued.key());
+            release(tx, graph, queued.key().tuple().number(2));
+        }
+        return !next.isEmpty();
     }
 
     /** An agent's branch must not make the commits of others its own by outliving theirs. */
     private static boolean isForeign(Branch successor, Branch deleted) {
         return successor.rules().isPrivate() && !successor.owner().equals(deleted.owner());
-    }
-
-    /** The numbers of the forks of a branch other than main, and of those that have merged it. */
-    public static List<Long> successors(Reader reader, GraphId graph, long number) {
-        return numbers(reader, new BranchKeys(graph, number).successors());
     }
 
     /**
@@ -145,20 +159,15 @@ public final class BranchRetention {
         while (!open.isEmpty()) {
             long number = open.pop();
             Optional<BranchRecord> detached = RetainedBranches.detached(tx, graph, number);
-            if (detached.isEmpty()) {
+            if (detached.isEmpty() || found.size() == CYCLE_MAX) {
                 return List.of();
             }
             found.add(detached.get());
-            successors(tx, graph, number).stream().filter(seen::add).forEach(open::add);
+            RetainedBranches.successors(tx, graph, number, 0).stream()
+                    .filter(seen::add)
+                    .forEach(open::add);
         }
         return found;
-    }
-
-    private static List<Long> numbers(Reader reader, KeyRange links) {
-        var numbers = new ArrayList<Long>();
-        reader.stream(links)
-                .forEach(entry -> numbers.add(GraphKeys.inBranch(entry.key()).number(1)));
-        return numbers;
     }
 
     /** Removes a branch from the commit DAG. Returns its predecessors. */
@@ -168,9 +177,10 @@ public final class BranchRetention {
         var own = new BranchKeys(graph, number);
         DroppedBranches.add(
                 tx, graph, number, successors.stream().findFirst().map(BranchRecord::number));
-        var related = new TreeSet<>(numbers(tx, own.referrers()));
-        related.addAll(numbers(tx, own.merges()));
-        branch.ancestors().forEach(each -> related.add(each.branch()));
+        var related = new TreeSet<>(RetainedBranches.numbers(tx, own.referrers()));
+        related.addAll(RetainedBranches.numbers(tx, own.merges()));
+        // main is not recorded as a referrer
+        related.add(BranchRecord.MAIN);
         successors.forEach(each -> related.add(each.number()));
         var predecessors = new ArrayList<Long>();
         for (long other : related) {
@@ -186,6 +196,7 @@ public final class BranchRetention {
         }
         tx.unprotect(own.all());
         tx.delete(GraphKeys.detachedBranch(graph, number));
+        tx.delete(GraphKeys.retainedBranch(graph, number));
 
         return predecessors;
     }

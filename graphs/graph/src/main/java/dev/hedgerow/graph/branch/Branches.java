@@ -2,6 +2,7 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.merge.MergeBase;
@@ -9,9 +10,12 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.BranchRecord.Ancestor;
+import dev.hedgerow.graph.storage.BranchRecord.Fork;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.kernel.Actors;
@@ -30,10 +34,9 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Creates, lists and deletes the branches of a graph. */
@@ -63,7 +66,7 @@ public final class Branches {
                         schema.version(),
                         actor,
                         CommitTimestamp.ZERO,
-                        List.of(),
+                        Optional.empty(),
                         rules);
         tx.putVersionstamped(
                 GraphKeys.GRAPH, GraphKeys.branchTuple(graph, Branch.MAIN), main.value(true));
@@ -80,7 +83,7 @@ public final class Branches {
                         .transact(
                                 options,
                                 tx -> {
-                                    check(tx, Actors.person(request.actor()), quota);
+                                    admit(tx, Actors.person(request.actor()), quota);
                                     return create(tx, request);
                                 });
         return switch (outcome) {
@@ -89,26 +92,13 @@ public final class Branches {
         };
     }
 
-    /** Counts the branches only if those of the last count and all created since reach a quota. */
-    private void check(Transaction tx, String actor, Branch.Quota quota) {
-        long next = GraphKeys.branchCount(tx, graphContext.id());
-        Key census = GraphKeys.branchCensus(graphContext.id());
-        Tuple last = tx.get(census).map(Entry::tuple).orElse(Tuple.of(1, 0, 0));
-        long since = next - last.number(0);
-        if (last.number(1) + since < quota.graph() && last.number(2) + since < quota.actor()) {
-            return;
-        }
-        int all = 0;
-        var byActor = new HashMap<>(Map.of(actor, 0));
-        for (Entry entry : tx.stream(GraphKeys.branches(graphContext.id()))) {
-            BranchRecord branch = decode(entry);
-            if (branch.number() != BranchRecord.MAIN) {
-                all++;
-                byActor.merge(Actors.person(branch.actor()), 1, Integer::sum);
-            }
-        }
-        tx.put(census, Tuple.of(next, all, Collections.max(byActor.values())));
-        int own = byActor.getOrDefault(actor, 0);
+    /**
+     * Counts a new branch against its quotas. New branches are serialized by their numbers, and
+     * deletions only lower the counters, so these reads need no conflict.
+     */
+    private void admit(Transaction tx, String actor, Branch.Quota quota) {
+        long all = counter(tx, GraphKeys.namedCount(graphContext.id()));
+        long own = counter(tx, GraphKeys.namedCount(graphContext.id(), actor));
         if (all >= quota.graph()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
@@ -121,30 +111,44 @@ public final class Branches {
                     "%s has created %d branches of the graph, which is the limit (token-branches): delete some first"
                             .formatted(actor, own));
         }
+        count(tx, actor, 1);
+    }
+
+    private static long counter(Transaction tx, Key key) {
+        return tx.snapshot().get(key).map(Transaction::counter).orElse(0L);
+    }
+
+    private void count(Transaction tx, String actor, int delta) {
+        tx.add(GraphKeys.namedCount(graphContext.id()), delta);
+        tx.add(GraphKeys.namedCount(graphContext.id(), actor), delta);
     }
 
     private BranchRecord create(Transaction tx, CreateBranch request) {
-        BranchRecord branch = fork(tx, request);
-        if (request.from() instanceof ViewAddress.Head(String parent)) {
+        Forked forked = fork(tx, request);
+        BranchRecord branch = forked.branch();
+        if (request.from() instanceof ViewAddress.Head) {
             // the backfill of the parent does not reach its fork
-            BranchRecord record = BranchRecord.readable(tx, graphContext.id(), parent);
             IndexBackfill.request(
                     tx,
                     graphContext,
                     request.name(),
-                    BranchOverlay.snapshot(graphContext.id(), record, tx),
-                    graphContext.rows(record.schemaVersion()));
+                    forked.state(),
+                    graphContext.rows(branch.schemaVersion()));
         }
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
                 GraphKeys.branchTuple(graphContext.id(), request.name()),
                 branch.value(true));
+        addChild(tx, branch);
         tx.setIdempotentResult(Tuple.of(request.name()).encode());
         return branch;
     }
 
+    /** A new branch or tag, and the state with which it begins. */
+    record Forked(BranchRecord branch, BranchOverlay state) {}
+
     /** Claims the name and the fork point of a new branch or tag. The caller writes its row. */
-    BranchRecord fork(Transaction tx, CreateBranch request) {
+    Forked fork(Transaction tx, CreateBranch request) {
         boolean isTag = tx.get(GraphKeys.tag(graphContext.id(), request.name())).isPresent();
         if (isTag || BranchRecord.find(tx, graphContext.id(), request.name()).isPresent()) {
             throw HedgerowException.of(
@@ -154,39 +158,68 @@ public final class Branches {
         }
         ResolvedView resolvedView = ResolvedView.resolve(tx, graphContext, request.from());
         BranchRecord base = resolvedView.branch();
-        List<BranchRecord.Ancestor> lineage = base.lineage(resolvedView.at());
+        Segment lineage = graphContext.lineage(base, resolvedView.at());
         boolean isOfTag =
                 tx.get(GraphKeys.tag(graphContext.id(), base.name()))
                         .filter(tag -> BranchRecord.ofTag(tag).number() == base.number())
                         .isPresent();
-        if (isOfTag) {
-            // a tag has no rows of its own, and can be deleted whatever was forked from it
-            lineage = lineage.subList(1, lineage.size());
-        }
-        if (lineage.size() >= BranchRecord.DEPTH_MAX) {
-            throw HedgerowException.of(
-                    Failure.LIMIT_EXCEEDED,
-                    "Branches of branches go %d deep at most: merge '%s' first"
-                            .formatted(BranchRecord.DEPTH_MAX, base.name()));
-        }
+        // a tag has no rows of its own, and can be deleted whatever was forked from it
+        Segment from = isOfTag ? Objects.requireNonNull(lineage.base()) : lineage;
+        Segment below = from.asOf(from.upTo());
+        var past = BranchOverlay.past(graphContext.id(), tx);
+        var state = new BranchOverlay(graphContext, below, past.apply(below.upTo()), past);
         var branch =
                 new BranchRecord(
                         request.name(),
                         nextNumber(tx),
-                        base.schemaVersion(),
+                        // the fork point can be older than the parent's schema
+                        state.schemaVersion(),
                         request.actor(),
                         CommitTimestamp.ZERO,
-                        lineage,
+                        Optional.of(new Fork(Ancestor.of(below), nearestNamed(tx, from))),
                         request.rules());
-        // the fork point can be older than the parent's schema
-        branch =
-                BranchOverlay.snapshot(graphContext.id(), branch, tx)
-                        .recordOf(graphContext.id(), branch);
-        BranchRetention.keepForks(tx, graphContext.id(), branch);
+        BranchRetention.keep(tx, graphContext.id(), branch, below);
         if (isOfTag || !(request.from() instanceof ViewAddress.Head)) {
-            MergeBase.inherit(tx, graphContext.id(), branch);
+            MergeBase.inherit(tx, graphContext.id(), branch, state);
         }
-        return branch;
+        return new Forked(branch, state);
+    }
+
+    private Ancestor nearestNamed(Transaction tx, Segment lineage) {
+        Segment named =
+                lineage.downwards()
+                        .filter(each ->
+                                RetainedBranches.isNamed(tx.snapshot(), graphContext.id(), each))
+                        .findFirst()
+                        .orElseThrow();
+        tx.addReadConflict(GraphKeys.branch(graphContext.id(), named.name()));
+        return Ancestor.of(named);
+    }
+
+    /** Main is never deleted, so it needs no list of its children. */
+    private void addChild(Transaction tx, BranchRecord child) {
+        childKey(child).ifPresent(key -> tx.put(key, Tuple.of(child.name())));
+    }
+
+    private Optional<Key> childKey(BranchRecord child) {
+        return child.fork()
+                .map(fork -> fork.parent().branch())
+                .filter(parent -> parent != BranchRecord.MAIN)
+                .map(parent -> new BranchKeys(graphContext.id(), parent).child(child.number()));
+    }
+
+    /** See {@code Graph.forks}. */
+    public List<BranchRecord> children(Reader reader, BranchRecord parent) {
+        if (parent.number() == BranchRecord.MAIN) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE, "The branch main cannot be deleted: delete the graph");
+        }
+        var children = new ArrayList<BranchRecord>();
+        for (Entry entry :
+                reader.stream(new BranchKeys(graphContext.id(), parent.number()).children())) {
+            children.add(BranchRecord.read(reader, graphContext.id(), entry.tuple().string(0)));
+        }
+        return children;
     }
 
     private Branch created(String name, Outcome.Replayed<BranchRecord> before) {
@@ -222,8 +255,7 @@ public final class Branches {
     }
 
     public CommitTimestamp head(Transaction tx, String name) {
-        return BranchOverlay.of(
-                        graphContext.id(), BranchRecord.read(tx, graphContext.id(), name), tx)
+        return BranchOverlay.of(graphContext, BranchRecord.read(tx, graphContext.id(), name), tx)
                 .head();
     }
 
@@ -278,28 +310,29 @@ public final class Branches {
     }
 
     /**
-     * Deletes the branch in the caller's transaction. Its name is free at once. Its rows are
-     * removed when no merge can need them, and open views stay readable.
+     * Deletes the branch in the caller's transaction. Its name is free at once, and its children
+     * get its parent. Its rows are removed when no fork or merge can need them, and open views stay
+     * readable.
      */
     public void delete(Transaction tx, String name) {
-        if (name.equals(Branch.MAIN)) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE, "The branch main cannot be deleted: delete the graph");
-        }
         BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
-        for (BranchRecord other :
-                BranchRetention.descendants(tx, graphContext.id(), branch.number())) {
-            if (BranchRecord.find(tx, graphContext.id(), other.name())
-                    .filter(named -> named.number() == other.number())
-                    .isPresent()) {
-                throw HedgerowException.of(
-                        Failure.WRONG_STATE,
-                        "The branch '%s' was forked from '%s': delete it first"
-                                .formatted(other.name(), name));
-            }
+        boolean isRead = false;
+        for (BranchRecord child : children(tx, branch)) {
+            Fork fork = branch.fork().orElseThrow();
+            CommitTimestamp upTo = child.fork().orElseThrow().parent().upTo();
+            isRead |= upTo.isAfter(fork.base().upTo());
+            childKey(child).ifPresent(tx::delete);
+            BranchRecord adopted = child.withParent(fork.parent().asOf(upTo));
+            tx.put(GraphKeys.branch(graphContext.id(), child.name()), adopted.value(false));
+            addChild(tx, adopted);
         }
+        childKey(branch).ifPresent(tx::delete);
         tx.delete(GraphKeys.branch(graphContext.id(), name));
-        BranchRetention.release(tx, graphContext.id(), branch);
+        count(tx, Actors.person(branch.actor()), -1);
+        BranchRetention.detach(tx, graphContext.id(), branch);
+        if (!isRead) {
+            BranchRetention.release(tx, graphContext.id(), branch.number());
+        }
     }
 
     private static BranchRecord decode(Entry entry) {

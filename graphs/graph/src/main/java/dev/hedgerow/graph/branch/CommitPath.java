@@ -3,6 +3,7 @@ package dev.hedgerow.graph.branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Lineage;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -11,12 +12,12 @@ import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -48,20 +49,6 @@ public final class CommitPath {
         this.to = to;
     }
 
-    /** The lineage of a commit that a branch contains. */
-    public static Lineage lineage(
-            BranchRecord branch, CommitTimestamp commit, int schemaVersion, long epoch) {
-        var segments = new ArrayList<Lineage.Segment>();
-        for (BranchRecord.Ancestor each : branch.lineage(commit)) {
-            if (each.upTo().equals(commit)) {
-                // the branches above only inherit the commit
-                segments.clear();
-            }
-            segments.add(new Lineage.Segment(each.branch(), each.name(), each.upTo()));
-        }
-        return new Lineage(schemaVersion, epoch, segments);
-    }
-
     /** See {@code Graph.lineage}. */
     public static Lineage lineage(GraphContext context, CommitTimestamp commit) {
         try (var now = context.store().snapshot()) {
@@ -69,11 +56,10 @@ public final class CommitPath {
             Entry entry =
                     now.get(new BranchKeys(context.id(), branch.number()).commit(commit))
                             .orElseThrow();
-            return lineage(
-                    branch,
-                    commit,
+            return new Lineage(
                     CommitCodec.decode(branch.name(), entry).schemaVersion(),
-                    ErasedRows.epoch(now, context.id()));
+                    ErasedRows.epoch(now, context.id()),
+                    context.lineage(branch, commit));
         }
     }
 
@@ -99,9 +85,7 @@ public final class CommitPath {
         if (from.commit().isAfter(common)) {
             try (var now = context.store().snapshot()) {
                 boolean exists =
-                        BranchRecord.find(now, context.id(), from.tip().name())
-                                .filter(branch -> branch.number() == from.tip().branch())
-                                .isPresent();
+                        RetainedBranches.find(now, context.id(), from.tip().branch()).isPresent();
                 if (!exists || !walk(now, from, common, visitor)) {
                     return false;
                 }
@@ -111,18 +95,16 @@ public final class CommitPath {
     }
 
     private Reader reader() {
-        return view.layers().layers().getFirst().reader();
+        return view.layers().top().reader();
     }
 
     private boolean walk(Reader reader, Lineage side, CommitTimestamp after, Visitor visitor) {
-        for (Lineage.Segment segment : side.segments().reversed()) {
-            if (segment.upTo().isAfter(after)) {
-                var space = new BranchKeys(context.id(), segment.branch());
-                Key end = space.commit(segment.upTo().next());
-                for (Entry entry : reader.appended(space.commit(after), after, end)) {
-                    if (!visitor.visit(reader, space, entry)) {
-                        return false;
-                    }
+        for (Segment segment : side.tip().since(after)) {
+            var space = new BranchKeys(context.id(), segment.branch());
+            Key end = space.commit(segment.upTo().next());
+            for (Entry entry : reader.appended(space.commit(after), after, end)) {
+                if (!visitor.visit(reader, space, entry)) {
+                    return false;
                 }
             }
         }

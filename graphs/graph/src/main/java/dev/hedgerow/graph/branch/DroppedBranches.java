@@ -2,6 +2,7 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -12,8 +13,9 @@ import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -47,23 +49,43 @@ public final class DroppedBranches {
 
     /** Works off the queue in small transactions. Can be repeated, and run concurrently. */
     public static void purge(Store store, GraphId graph) {
+        while (store.transact(tx -> BranchRetention.resume(tx, graph))) {
+            // The last fork of a long chain drops all of it.
+        }
         for (List<Entry> queue = queue(store, graph);
                 !queue.isEmpty();
                 queue = queue(store, graph)) {
+            store.catchUp();
+            var batch = new HashMap<Key, CommitTimestamp>();
             for (Entry dropped : queue) {
-                long number = dropped.key().tuple().number(2);
-                CommitTimestamp keptUpTo = keptUpTo(dropped);
-                discard(store, new BranchKeys(graph, number).all(), keptUpTo);
-                queueHeld(store, graph, number, keptUpTo);
-                store.transact(tx -> {
-                    // the purge of its holder can have queued it again
-                    tx.get(dropped.key())
-                            .filter(row -> keptUpTo(row).equals(keptUpTo))
-                            .ifPresent(row -> tx.delete(row.key()));
-                    return number;
-                });
+                discard(store, graph, number(dropped), keptUpTo(dropped), batch);
+                queueHeld(store, graph, number(dropped), keptUpTo(dropped));
             }
+            List<Entry> done = queue;
+            store.transact(tx -> {
+                batch.forEach(tx::discard);
+                done.forEach(dropped -> dequeue(tx, graph, dropped));
+                return graph;
+            });
         }
+    }
+
+    private static void dequeue(Transaction tx, GraphId graph, Entry dropped) {
+        // the purge of its holder can have queued it again
+        if (tx.get(dropped.key())
+                .filter(row -> keptUpTo(row).equals(keptUpTo(dropped)))
+                .isPresent()) {
+            tx.delete(dropped.key());
+        }
+        // the history of a merged fork needs the bases of its ancestors
+        Key base = GraphKeys.forkedBranch(graph, number(dropped));
+        if (keptUpTo(dropped).equals(CommitTimestamp.ZERO) && tx.get(base).isPresent()) {
+            tx.delete(base);
+        }
+    }
+
+    private static long number(Entry dropped) {
+        return dropped.key().tuple().number(2);
     }
 
     private static List<Entry> queue(Store store, GraphId graph) {
@@ -104,30 +126,34 @@ public final class DroppedBranches {
     }
 
     /** It scans versions, because keys that are deleted already can have some to discard. */
-    private static void discard(Store store, KeyRange rows, CommitTimestamp keptUpTo) {
-        store.catchUp();
-        var batch = new ArrayList<Key>();
+    private static void discard(
+            Store store,
+            GraphId graph,
+            long branch,
+            CommitTimestamp keptUpTo,
+            Map<Key, CommitTimestamp> batch) {
+        var space = new BranchKeys(graph, branch);
+        KeyRange log = space.log();
         Key previous = null;
-        for (Store.Version each : store.versions().scan(rows, CommitTimestamp.MAX)) {
-            if (!each.key().equals(previous)
-                    && (each.value().isPresent() || each.keptUpTo().isAfter(keptUpTo))) {
-                batch.add(each.key());
+        for (Store.Version each : store.versions().scan(space.all(), CommitTimestamp.MAX)) {
+            if (each.key().equals(previous)) {
+                continue;
             }
             previous = each.key();
-            if (batch.size() == BATCH) {
-                flush(store, batch, keptUpTo);
+            if (each.value().isPresent() || each.keptUpTo().isAfter(keptUpTo)) {
+                batch.put(each.key(), keptUpTo);
+                if (log.contains(each.key())) {
+                    batch.put(
+                            GraphKeys.commitBranch(graph, CommitCodec.stamp(each.key())), keptUpTo);
+                }
             }
-        }
-        flush(store, batch, keptUpTo);
-    }
-
-    private static void flush(Store store, List<Key> batch, CommitTimestamp keptUpTo) {
-        if (!batch.isEmpty()) {
-            store.transact(tx -> {
-                batch.forEach(key -> tx.discard(key, keptUpTo));
-                return keptUpTo;
-            });
-            batch.clear();
+            if (batch.size() >= BATCH) {
+                store.transact(tx -> {
+                    batch.forEach(tx::discard);
+                    return graph;
+                });
+                batch.clear();
+            }
         }
     }
 }

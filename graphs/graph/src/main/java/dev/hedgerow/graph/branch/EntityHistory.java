@@ -7,6 +7,7 @@ import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.merge.VersionVector;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -21,6 +22,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +49,6 @@ public final class EntityHistory {
     /** Most changes that are listed for one merge. */
     private static final int MERGED_MAX = 20;
 
-    /** Most merges that are followed from branch to branch. */
-    private static final int DEPTH_MAX = 16;
-
     private final GraphContext graphContext;
 
     public EntityHistory(GraphContext graphContext) {
@@ -67,44 +66,57 @@ public final class EntityHistory {
         var key = new Subject(entity, Subject.type(names, entity).map(EntityType::number));
         var changes = new ArrayList<Revision>();
         for (Revision change : new Walk(timeline, key, _ -> false).before(before, limit)) {
-            var known = VersionVector.none();
-            List<Revision> merged = merged(timeline, key, change, known, 0).orElse(List.of());
+            List<Revision> merged = merged(new Step(timeline, change, VersionVector.none()), key);
             changes.add(new Revision(change.commit(), change.change(), change.complete(), merged));
         }
         return changes;
     }
 
     /**
-     * The changes that a merge contains, without those that were known. Empty if the store no
-     * longer keeps them, and for a commit that is no merge.
+     * A change on a branch.
+     *
+     * @param known what the targets of the merges that have brought it contained before
      */
-    private Optional<List<Revision>> merged(
-            BranchTimeline into, Subject key, Revision change, VersionVector known, int depth) {
-        CommitTimestamp merge = change.commit().id();
-        Optional<CommitTimestamp> parent = change.commit().mergeParent();
-        if (parent.isEmpty() || depth == DEPTH_MAX) {
+    private record Step(BranchTimeline branch, Revision change, VersionVector known) {}
+
+    /** The changes that a merge contains, through any number of merges; the newest first. */
+    private List<Revision> merged(Step merge, Subject key) {
+        var changes = new ArrayList<Revision>();
+        var open = new ArrayDeque<>(brought(merge, key).orElse(List.of()));
+        while (!open.isEmpty() && changes.size() < MERGED_MAX) {
+            Step next = open.pop();
+            brought(next, key)
+                    .ifPresentOrElse(
+                            steps -> steps.reversed().forEach(open::push),
+                            () -> changes.add(next.change()));
+        }
+        return changes;
+    }
+
+    /**
+     * The changes on the branch that a merge has merged, without those that were known. Empty if
+     * the store no longer keeps them, and for a commit that is no merge.
+     */
+    private Optional<List<Step>> brought(Step step, Subject key) {
+        CommitTimestamp merge = step.change().commit().id();
+        Optional<CommitTimestamp> parent = step.change().commit().mergeParent();
+        if (parent.isEmpty()) {
             return Optional.empty();
         }
-        try (var before = into.at(previous(merge))) {
-            VersionVector contained = known.with(VersionVector.of(before.layers()));
-            var then = before.layers().layers().getFirst().reader();
+        try (var before = step.branch().at(previous(merge))) {
+            VersionVector contained = step.known().with(VersionVector.of(before.layers()));
+            var then = before.layers().top().reader();
             BranchRecord from = ResolvedView.branchOf(then, graphContext.id(), parent.get());
             var timeline = BranchTimeline.until(graphContext, from, previous(merge));
-            List<BranchRecord.Ancestor> lineage = from.lineage(previous(merge));
+            Segment lineage = graphContext.lineage(from, parent.get());
             Predicate<Commit> isKnown =
                     commit ->
-                            lineage.stream()
-                                    .filter(each -> each.name().equals(commit.branch()))
-                                    .noneMatch(each ->
-                                            commit.id().isAfter(contained.of(each.branch())));
-            var changes = new ArrayList<Revision>();
-            for (Revision each :
+                            !commit.id().isAfter(contained.of(lineage.asOf(commit.id()).branch()));
+            return Optional.of(
                     new Walk(timeline, key, isKnown)
-                            .before(Optional.of(parent.get().next()), MERGED_MAX)) {
-                merged(timeline, key, each, contained, depth + 1)
-                        .ifPresentOrElse(changes::addAll, () -> changes.add(each));
-            }
-            return Optional.of(changes.stream().limit(MERGED_MAX).toList());
+                            .before(Optional.of(parent.get().next()), MERGED_MAX).stream()
+                                    .map(each -> new Step(timeline, each, contained))
+                                    .toList());
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE || e.failure() == Failure.COMMIT_NOT_FOUND) {
                 return Optional.empty();

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -65,13 +66,15 @@ public final class History {
     /** The commits in a view before the given one, newest first. */
     static List<Commit> log(BranchSnapshot open, Optional<CommitTimestamp> before, int limit) {
         var commits = new ArrayList<Commit>();
-        for (Layer layer : open.layers().layers()) {
-            KeyRange log = layer.space().log();
-            KeyRange range =
-                    before.map(commitTimestamp -> log.before(layer.space().commit(commitTimestamp)))
-                            .orElse(log);
-            String name = open.nameOf(layer);
-            layer.reader().scan(range, limit - commits.size(), Direction.DESCENDING).stream()
+        Segment lineage = open.layers().lineage();
+        // The logs of the ancestors are append-only, so the newest reader has them too.
+        Reader reader = open.layers().top().reader();
+        for (Segment at = before.map(lineage::asOf).orElse(lineage); at != null; at = at.base()) {
+            var space = open.layers().space(at);
+            CommitTimestamp end = at.upTo().next().min(before.orElse(CommitTimestamp.MAX));
+            KeyRange range = space.log().before(space.commit(end));
+            String name = at.name();
+            reader.scan(range, limit - commits.size(), Direction.DESCENDING).stream()
                     .map(entry -> CommitCodec.decode(name, entry))
                     .forEach(commits::add);
             if (commits.size() == limit) {
@@ -154,8 +157,9 @@ public final class History {
      */
     private static List<Found> since(BranchSnapshot open, CommitTimestamp after, int limit) {
         var found = new ArrayList<Found>();
-        for (Layer layer : open.layers().layers().reversed()) {
-            String name = open.nameOf(layer);
+        for (Segment segment : open.layers().lineage().since(after)) {
+            Layer layer = open.layers().layer(segment);
+            String name = segment.name();
             KeyRange range = layer.space().log().after(layer.space().commit(after));
             for (Entry entry :
                     layer.reader().scan(range, limit - found.size(), Direction.ASCENDING)) {
@@ -251,7 +255,8 @@ public final class History {
      */
     public static boolean eachChangedSince(
             BranchOverlay branchOverlay, CommitTimestamp after, Predicate<Ref> more) {
-        for (Layer layer : branchOverlay.layers().reversed()) {
+        for (Segment segment : branchOverlay.lineage().since(after)) {
+            Layer layer = branchOverlay.layer(segment);
             if (!eachChanged(layer, after, layer.space().log().to(), more)) {
                 return false;
             }

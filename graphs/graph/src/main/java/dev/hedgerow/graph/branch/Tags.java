@@ -4,7 +4,6 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Branch.Tag;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.storage.BranchName;
-import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -35,7 +34,7 @@ public final class Tags {
     public void create(Transaction tx, CreateBranch request, String message, Branch.Quota quota) {
         BranchName.checked("tag", request.name());
         CommitRequest.limitMessage(message);
-        BranchRecord fork = new Branches(context).fork(tx, request);
+        Branches.Forked forked = new Branches(context).fork(tx, request);
         if (count(tx, GraphKeys.tagCount(context.id()), 1) > quota.graph()
                 || count(tx, GraphKeys.tagCount(context.id(), Actors.person(request.actor())), 1)
                         > quota.actor()) {
@@ -44,11 +43,11 @@ public final class Tags {
                     "A graph has at most %,d tags, and %,d of one actor: delete some first"
                             .formatted(quota.graph(), quota.actor()));
         }
-        Tuple tagged = Tuple.of(BranchOverlay.snapshot(context.id(), fork, tx).head(), message);
+        Tuple tagged = Tuple.of(forked.state().head(), message);
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
                 GraphKeys.tagTuple(context.id(), request.name()),
-                fork.value(true).with(tagged));
+                forked.branch().value(true).with(tagged));
     }
 
     private static long count(Transaction tx, Key counter, int delta) {
@@ -89,7 +88,9 @@ public final class Tags {
         tx.delete(row.key());
         var _ = count(tx, GraphKeys.tagCount(context.id()), -1);
         var _ = count(tx, GraphKeys.tagCount(context.id(), Actors.person(tag.actor())), -1);
-        BranchRetention.release(tx, context.id(), BranchRecord.ofTag(row));
+        BranchRecord fork = BranchRecord.ofTag(row);
+        BranchRetention.detach(tx, context.id(), fork);
+        BranchRetention.release(tx, context.id(), fork.number());
         return tag;
     }
 

@@ -39,9 +39,6 @@ public final class ValueOrigins implements AutoCloseable {
     /** The maximum number of commits that are searched for one deletion. */
     private static final int SEARCHED_MAX = 1_000;
 
-    /** The maximum number of merges that are followed from branch to branch. */
-    private static final int DEPTH_MAX = 16;
-
     private static final int OPEN_MAX = 64;
 
     private final GraphContext graphContext;
@@ -93,7 +90,13 @@ public final class ValueOrigins implements AutoCloseable {
 
     /** The commit that set the value which a part of a row has in a state. */
     public Optional<Commit> of(State state, Ref ref, Part part) {
-        return find(state, ref, part, 0);
+        Optional<Commit> origin = Optional.empty();
+        for (Optional<Setter> next = setter(state, ref, part);
+                next.isPresent();
+                next = next.get().merged().flatMap(from -> setter(from, ref, part))) {
+            origin = Optional.of(next.get().commit());
+        }
+        return origin;
     }
 
     /** Whether the part of the row has the value in the state. */
@@ -103,7 +106,14 @@ public final class ValueOrigins implements AutoCloseable {
                 .isPresent();
     }
 
-    private Optional<Commit> find(State state, Ref ref, Part part, int depth) {
+    /**
+     * The commit that set a value in the lineage of a state.
+     *
+     * @param merged the state from which that commit has merged the value
+     */
+    private record Setter(Commit commit, Optional<State> merged) {}
+
+    private Optional<Setter> setter(State state, Ref ref, Part part) {
         State at = state;
         Optional<Version> version = read(at, ref);
         for (int i = 0; i < VERSIONS_MAX && version.isPresent(); i++) {
@@ -118,25 +128,25 @@ public final class ValueOrigins implements AutoCloseable {
             version = read(at, ref);
             if (version.isEmpty() || !Objects.equals(part.apply(version.get().values()), value)) {
                 Commit commit = commit(state, writer.get());
-                return Optional.of(merged(at, commit, ref, part, value, depth).orElse(commit));
+                return Optional.of(
+                        new Setter(
+                                commit,
+                                merged(at, commit).filter(from -> has(from, ref, part, value))));
             }
         }
         return Optional.empty();
     }
 
-    /** The commit on the merged branch from which a merge has the value. */
-    private Optional<Commit> merged(
-            State before, Commit merge, Ref ref, Part part, @Nullable Object value, int depth) {
-        if (merge.mergeParent().isEmpty() || depth == DEPTH_MAX) {
+    /** The state that a commit has merged. */
+    private Optional<State> merged(State before, Commit merge) {
+        if (merge.mergeParent().isEmpty()) {
             return Optional.empty();
         }
         CommitTimestamp parent = merge.mergeParent().get();
         try {
-            var then = snapshot(before).layers().layers().getFirst().reader();
-            var from = new State(ResolvedView.branchOf(then, graphContext.id(), parent), parent);
-            return has(from, ref, part, value)
-                    ? find(from, ref, part, depth + 1)
-                    : Optional.empty();
+            var then = snapshot(before).layers().top().reader();
+            return Optional.of(
+                    new State(ResolvedView.branchOf(then, graphContext.id(), parent), parent));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE || e.failure() == Failure.COMMIT_NOT_FOUND) {
                 return Optional.empty();
@@ -157,25 +167,19 @@ public final class ValueOrigins implements AutoCloseable {
             if (rows.schema().find(ref.type()).isEmpty()) {
                 return Optional.of(new Version(null, Optional.empty()));
             }
-            for (Layer layer : then.layers().layers()) {
-                Optional<Entry> entry = layer.reader().get(layer.space().row(ref));
-                if (entry.isPresent()) {
-                    CommitTimestamp written = TypeRowCodec.version(entry.get());
-                    return entry.map(found ->
-                            Layer.isRow(found)
-                                    ? new Version(
-                                            rows.values(ref, found.value()),
-                                            Optional.of(
-                                                    History.lastChange(
-                                                                    graphContext,
-                                                                    then,
-                                                                    ref,
-                                                                    written)
-                                                            .id()))
-                                    : new Version(null, Optional.of(written)));
-                }
+            Entry entry = then.layers().topmost(space -> space.row(ref)).orElse(null);
+            if (entry == null) {
+                return Optional.of(new Version(null, Optional.empty()));
             }
-            return Optional.of(new Version(null, Optional.empty()));
+            CommitTimestamp written = TypeRowCodec.version(entry);
+            return Optional.of(
+                    Layer.isRow(entry)
+                            ? new Version(
+                                    rows.values(ref, entry.value()),
+                                    Optional.of(
+                                            History.lastChange(graphContext, then, ref, written)
+                                                    .id()))
+                            : new Version(null, Optional.of(written)));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE) {
                 return Optional.empty();

@@ -252,7 +252,7 @@ public final class Eraser {
             return Optional.empty();
         }
         RowMapper rows = graph.rows(branch);
-        BranchOverlay layers = BranchOverlay.of(graph.id(), branch, tx);
+        BranchOverlay layers = BranchOverlay.of(graph, branch, tx);
         var changes = new ChangeSet(rows.schema());
         var reader = new ChangeSetReader(layers, changes, rows);
         if (!reader.exists(node)) {

@@ -1,12 +1,12 @@
 package dev.hedgerow.graph.erase;
 
-import dev.hedgerow.graph.branch.RetainedBranches;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
@@ -15,7 +15,6 @@ import dev.hedgerow.store.Store.Version;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -62,28 +61,34 @@ final class ScrubPass {
      */
     boolean run(String ownMessage) {
         long branches;
-        Map<Long, BranchRecord> retained;
         try (var now = graph.store().snapshot()) {
             branches = GraphKeys.branchCount(now, graph.id());
-            retained = RetainedBranches.readAll(now, graph.id());
         }
         for (long number = 0; number < branches; number++) {
             var space = new BranchKeys(graph.id(), number);
-            BranchRecord branch = retained.get(number);
+            Optional<Segment> lineage = lineage(number);
             for (EntityType type : traces.types()) {
                 scrubIndexes(space, type);
-                scrubUniques(space, type, branch == null ? List.of() : branch.ancestors());
+                scrubUniques(space, type, lineage.map(Segment::base));
                 scrubRows(space, type);
             }
             scrubBackfill(space);
             hasFound |=
                     new LogScrubber(graph, traces, edits, this::versions, space, ownMessage)
-                            .run(branch != null);
+                            .run(lineage.isPresent());
             edits.flush();
         }
         scrubTags();
         edits.flush();
         return hasFound;
+    }
+
+    /** Empty for a dropped branch. */
+    private Optional<Segment> lineage(long number) {
+        try (var now = graph.store().snapshot()) {
+            return RetainedBranches.find(now, graph.id(), number)
+                    .map(branch -> graph.lineage(branch, now.stamp()));
+        }
     }
 
     /** The message of a tag is the last element of its row. */
@@ -179,8 +184,7 @@ final class ScrubPass {
      * The key of an entry has the unique values, and its value the row. It goes if no other row has
      * ever had these values. A tombstone does not say whose entry it has replaced.
      */
-    private void scrubUniques(
-            BranchKeys space, EntityType type, List<BranchRecord.Ancestor> ancestors) {
+    private void scrubUniques(BranchKeys space, EntityType type, Optional<Segment> ancestors) {
         KeyRange all = space.ofType("u", type.number());
         if (!traces.hasNodes()) {
             erase(all, INDEXES, key -> hasRule(type.number(), key));
@@ -207,14 +211,14 @@ final class ScrubPass {
     }
 
     private void scrubUnique(
-            @Nullable Key key,
-            List<Version> own,
-            boolean isShared,
-            List<BranchRecord.Ancestor> ancestors) {
+            @Nullable Key key, List<Version> own, boolean isShared, Optional<Segment> ancestors) {
         if (key == null || (isShared && own.isEmpty())) {
             return;
         }
-        if (isShared || ancestors.stream().anyMatch(below -> hasVersion(below, key))) {
+        if (isShared
+                || ancestors.stream()
+                        .flatMap(Segment::downwards)
+                        .anyMatch(below -> hasVersion(below, key))) {
             Optional<byte[]> tombstone =
                     ancestors.isEmpty() ? Optional.empty() : Optional.of(BranchOverlay.TOMBSTONE);
             own.forEach(version -> rewrite(INDEXES, version, tombstone));
@@ -224,7 +228,7 @@ final class ScrubPass {
         }
     }
 
-    private boolean hasVersion(BranchRecord.Ancestor branch, Key key) {
+    private boolean hasVersion(Segment branch, Key key) {
         Key same = new BranchKeys(graph.id(), branch.branch()).rebased(key);
         return versions(KeyRange.single(same)).iterator().hasNext();
     }

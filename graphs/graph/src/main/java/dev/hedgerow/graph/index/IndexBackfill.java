@@ -107,7 +107,7 @@ public final class IndexBackfill {
 
     private Page next(Transaction tx, String branch) {
         BranchRecord record = BranchRecord.read(tx, graphContext.id(), branch);
-        BranchOverlay branchOverlay = BranchOverlay.of(graphContext.id(), record, tx);
+        BranchOverlay branchOverlay = BranchOverlay.of(graphContext, record, tx);
         RowMapper rowMapper = graphContext.rows(record.schemaVersion());
         List<IncompleteIndex> unfilled = unfilled(branchOverlay, rowMapper);
         if (unfilled.isEmpty()) {

@@ -31,8 +31,7 @@ public final class IndexedRowWriter {
             PendingChange pending,
             Consumer<Violation> violations) {
         this.pending = pending;
-        this.owned =
-                Ownership.of(branchOverlay.layers().getFirst().reader(), branchOverlay.space());
+        this.owned = Ownership.of(branchOverlay.top().reader(), branchOverlay.space());
         this.violations = violations;
         this.target = target;
         this.branchOverlay = branchOverlay;

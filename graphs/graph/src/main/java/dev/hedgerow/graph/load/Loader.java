@@ -509,7 +509,7 @@ public final class Loader {
             return graphContext
                     .store()
                     .transact(tx -> {
-                        ReadCheck.check(tx, graphContext.id(), branch, input.rowMapper, reads);
+                        ReadCheck.check(tx, graphContext, branch, input.rowMapper, reads);
                         return Optional.empty();
                     });
         } catch (WriteRejected conflict) {
@@ -566,9 +566,9 @@ public final class Loader {
         BranchRecord now = BranchRecord.read(tx, graphContext.id(), branch.name());
         check(now, branch, input);
         input.statement.ifPresent(statement ->
-                ReadCheck.check(tx, graphContext.id(), now, input.rowMapper, statement.reads()));
+                ReadCheck.check(tx, graphContext, now, input.rowMapper, statement.reads()));
         if (writer.counts().total() == 0) {
-            return Optional.of(BranchOverlay.snapshot(graphContext.id(), now, tx).head());
+            return Optional.of(BranchOverlay.snapshot(graphContext, now, tx).head());
         }
         tx.publish(load);
         writer.deltas().forEach(tx::add);

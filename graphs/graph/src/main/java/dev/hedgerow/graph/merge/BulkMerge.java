@@ -215,8 +215,7 @@ final class BulkMerge {
         if (into.schemaVersion() != sides.into().schemaVersion() || !sides.isCurrent(tx, into)) {
             throw new ConcurrentChange();
         }
-        MergeCommit.checkHeads(
-                BranchOverlay.of(graphContext.id(), into, tx), sides.theirs(), request);
+        MergeCommit.checkHeads(BranchOverlay.of(graphContext, into, tx), sides.theirs(), request);
         BranchKeys space = sides.ours().space();
         var head = sides.record(tx, into, request);
         // a new unique rule has entries although no row changes

@@ -13,6 +13,7 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
@@ -113,7 +114,7 @@ public final class Differences {
         /** Each row once; null at the end. */
         @Nullable Ref nextRef(LongConsumer step) {
             if (refs == null) {
-                CommitTimestamp common = MergeBase.commonUntil(from.lineage(), to.lineage());
+                CommitTimestamp common = from.layers().lineage().commonUntil(to.layers().lineage());
                 refs =
                         flat(
                                         List.of(
@@ -187,8 +188,9 @@ public final class Differences {
     /** The keys that the commits of a view have changed after a timestamp. */
     private static Iterable<Ref> logged(BranchSnapshot view, CommitTimestamp after) {
         return flat(
-                view.layers().layers().reversed(),
-                layer -> {
+                view.layers().lineage().since(after),
+                segment -> {
+                    Layer layer = view.layers().layer(segment);
                     BranchKeys space = layer.space();
                     Iterable<List<ChangedKey>> chunks =
                             flat(

@@ -47,7 +47,7 @@ final class EarlierState implements AutoCloseable {
 
     /** Fails unless the branch has the commit in its history. */
     void checkIsIn(BranchOverlay branch, String name) {
-        if (part.isEmpty() && branch.get(space -> space.commit(commit)).isEmpty()) {
+        if (part.isEmpty() && branch.logEntry(commit).isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "The branch '%s' does not have the commit %s in its history: see 'log', or merge the branch that has it"
@@ -66,7 +66,8 @@ final class EarlierState implements AutoCloseable {
             var keys = new KeyParser(graphContext.rows(branch.schemaVersion()));
             return part.get().stream().map(keys::ref).allMatch(more);
         }
-        return History.eachChangedSince(branch, MergeBase.commonUntil(branch, rows()), more);
+        return History.eachChangedSince(
+                branch, branch.lineage().commonUntil(rows().lineage()), more);
     }
 
     @Override

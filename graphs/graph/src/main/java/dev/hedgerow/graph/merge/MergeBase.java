@@ -2,18 +2,18 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.History;
-import dev.hedgerow.graph.branch.RetainedBranches;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
-import dev.hedgerow.graph.storage.BranchRecord.Ancestor;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -23,6 +23,7 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -30,7 +31,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,38 +51,38 @@ import org.jspecify.annotations.Nullable;
  * dispute is a conflict.
  */
 public final class MergeBase {
-    /** The maximum recursion depth for merging several bases. */
-    private static final int DEPTH_MAX = 16;
+    /** A merge records each branch whose commits it brings, in one transaction. */
+    private static final int BROUGHT_MAX = 15_000;
 
     private static final int AUTHORS_MAX = 1_000;
 
     private final Reader now;
+    private final GraphContext context;
     private final GraphId graph;
     private final VersionVector ours;
     private final VersionVector theirs;
+    private final BranchOverlay target;
     private final BranchOverlay merged;
     private final List<Candidate> best;
     private final State state;
-    private final List<BranchRecord> branches;
-    private final RetainedBranches retained;
+    private @Nullable Map<Long, CommitTimestamp> brought;
 
     private MergeBase(
             Reader now,
             Function<CommitTimestamp, Reader> past,
-            GraphId graph,
+            GraphContext context,
             BranchOverlay into,
-            BranchOverlay merged,
-            List<BranchRecord> branches) {
+            BranchOverlay merged) {
         this.now = now;
-        this.graph = graph;
+        this.context = context;
+        this.graph = context.id();
+        this.target = into;
         this.merged = merged;
-        this.branches = branches;
         this.ours = VersionVector.of(into);
         this.theirs = VersionVector.of(merged);
-        retained = new RetainedBranches(now, graph, branches);
-        var finder = new Finder(now, past, graph, retained);
+        var finder = new Finder(now, past, context);
         best = finder.best(ours.newestCommon(theirs)).orElseThrow(MergeBase::gone);
-        state = finder.joined(best, 0);
+        state = best.size() == 1 ? new Single(best.getFirst().layers()) : new Virtual(finder, best);
     }
 
     private static HedgerowException gone() {
@@ -92,16 +95,14 @@ public final class MergeBase {
     /**
      * @param now a snapshot with both branches
      * @param past opens earlier snapshots
-     * @param branches the rows of both
      */
     static MergeBase find(
             Reader now,
             Function<CommitTimestamp, Reader> past,
-            GraphId graph,
+            GraphContext context,
             BranchOverlay ours,
-            BranchOverlay theirs,
-            List<BranchRecord> branches) {
-        return new MergeBase(now, past, graph, ours, theirs, branches);
+            BranchOverlay theirs) {
+        return new MergeBase(now, past, context, ours, theirs);
     }
 
     /** A state that both branches contain, or the merge of several such states. */
@@ -134,27 +135,72 @@ public final class MergeBase {
         }
     }
 
-    private record Joined(State one, State other, State base) implements State {
-        @Override
-        public @Nullable Map<Integer, Object> read(
-                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows) {
-            return JoinedRow.of(base.read(rows), one.read(rows), other.read(rows));
-        }
-    }
+    /**
+     * The merge of several states. Their own base is only looked for where they differ, so a long
+     * ladder of criss-cross merges costs nothing for a row on which its last rung agrees.
+     */
+    private static final class Virtual implements State {
+        private final Finder finder;
+        private final List<Candidate> parts;
 
-    /** Two states whose own base is unknown. */
-    private record Disputed(State one, State other) implements State {
+        /** The base of each part after the first with those before it; empty if it is gone. */
+        private final Map<Integer, Optional<Virtual>> bases = new HashMap<>();
+
+        Virtual(Finder finder, List<Candidate> parts) {
+            this.finder = finder;
+            this.parts = parts;
+        }
+
+        /** The recursion over the bases has its own stack, because it has no bound. */
         @Override
         public @Nullable Map<Integer, Object> read(
                 Function<BranchOverlay, @Nullable Map<Integer, Object>> rows) {
-            return JoinedRow.withoutBase(one.read(rows), other.read(rows));
+            var known = new HashMap<Virtual, @Nullable Map<Integer, Object>>();
+            var open = new ArrayDeque<>(List.of(this));
+            while (!open.isEmpty()) {
+                open.element().join(rows, known).ifPresentOrElse(open::push, open::pop);
+            }
+            return known.get(this);
+        }
+
+        /** Adds its row to the known ones, or returns a base whose row it needs first. */
+        private Optional<Virtual> join(
+                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows,
+                Map<Virtual, @Nullable Map<Integer, Object>> known) {
+            Map<Integer, Object> row = rows.apply(parts.getFirst().layers());
+            for (int i = 1; i < parts.size(); i++) {
+                Map<Integer, Object> other = rows.apply(parts.get(i).layers());
+                if (Objects.equals(row, other)) {
+                    continue;
+                }
+                Optional<Virtual> base = bases.computeIfAbsent(i, this::base);
+                if (base.isPresent() && !known.containsKey(base.get())) {
+                    return base;
+                }
+                row =
+                        base.isPresent()
+                                ? JoinedRow.of(known.get(base.get()), row, other)
+                                : JoinedRow.withoutBase(row, other);
+            }
+            known.put(this, row);
+            return Optional.empty();
+        }
+
+        private Optional<Virtual> base(int part) {
+            VersionVector before =
+                    parts.stream()
+                            .limit(part)
+                            .map(Candidate::known)
+                            .reduce(VersionVector::with)
+                            .orElseThrow();
+            return finder.base(before, parts.get(part).known());
         }
     }
 
     /** A state that both branches contain. */
     private record Candidate(BranchRecord branch, BranchOverlay layers, VersionVector known) {
         ValueOrigins.State state() {
-            return new ValueOrigins.State(branch, layers.layers().getFirst().reader().stamp());
+            return new ValueOrigins.State(branch, layers.top().reader().stamp());
         }
     }
 
@@ -179,7 +225,18 @@ public final class MergeBase {
             // if several bases differ, a merge may have kept its own row, which is in no log
             since = best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
         }
-        return eachChanged(since, theirs, more) && (!hasSettled(since) || eachDifferent(more));
+        return eachChanged(since, more) && (!hasSettled(since) || eachDifferent(more));
+    }
+
+    /** The entries of the merged branch that are later than those of another state. */
+    private Map<Long, CommitTimestamp> beyond(VersionVector since) {
+        if (!since.equals(ours)) {
+            return theirs.beyond(since);
+        }
+        if (brought == null) {
+            brought = Collections.unmodifiableMap(theirs.beyond(ours));
+        }
+        return brought;
     }
 
     /** Whether a merge of the merged branch can have left a row that differs from a base. */
@@ -189,7 +246,7 @@ public final class MergeBase {
 
     /** The log entries that the merged branch contains, and the other state does not. */
     private Stream<Entry> commits(VersionVector since) {
-        return theirs.beyond(since).entrySet().stream()
+        return beyond(since).entrySet().stream()
                 .flatMap(branch -> {
                     var space = new BranchKeys(graph, branch.getKey());
                     KeyRange log =
@@ -214,7 +271,7 @@ public final class MergeBase {
     /** The rows that the merged branch and a base store with different values. */
     private boolean eachDifferent(Predicate<Ref> more) {
         for (Candidate base : best) {
-            CommitTimestamp common = commonUntil(merged, base.layers());
+            CommitTimestamp common = merged.lineage().commonUntil(base.layers().lineage());
             Predicate<Ref> different = ref -> isSame(ref, base.layers()) || more.test(ref);
             if (!History.eachChangedSince(merged, common, different)
                     || !History.eachChangedSince(base.layers(), common, different)) {
@@ -232,9 +289,11 @@ public final class MergeBase {
         return branch.get(space -> space.row(ref)).map(Entry::value).orElse(null);
     }
 
-    /** The rows that were changed by commits that only one of the states contains. */
-    private boolean eachChanged(VersionVector without, VersionVector with, Predicate<Ref> more) {
-        for (var branch : with.beyond(without).entrySet()) {
+    /**
+     * The rows that were changed by commits that the merged branch has, and another state lacks.
+     */
+    private boolean eachChanged(VersionVector without, Predicate<Ref> more) {
+        for (var branch : beyond(without).entrySet()) {
             var layer = new Layer(new BranchKeys(graph, branch.getKey()), now);
             CommitTimestamp after = without.of(branch.getKey());
             if (!History.eachChangedBetween(layer, after, branch.getValue(), more)) {
@@ -251,125 +310,123 @@ public final class MergeBase {
     boolean bringsThirdBranches() {
         long source = merged.space().branch();
         return source != BranchRecord.MAIN
-                && theirs.beyond(ours).keySet().stream()
-                        .anyMatch(each -> each != source && retained.find(each).isPresent());
+                && beyond(ours).keySet().stream()
+                        .anyMatch(each ->
+                                each != source
+                                        && RetainedBranches.find(now, graph, each).isPresent());
     }
 
     /** Records that the target branch contains all commits of the merged one. */
     void recordMerge(Transaction tx, BranchKeys into) {
         BranchRetention.addSuccessor(tx, graph, merged.space().branch(), into.branch());
-        var present = new RetainedBranches(tx.snapshot(), graph, branches);
-        var replaced = new TreeMap<Long, CommitTimestamp>();
-        Map<Long, CommitTimestamp> brought = theirs.beyond(ours);
-        brought.keySet()
-                .removeIf(branch -> branch == into.branch() || present.find(branch).isEmpty());
-        brought.keySet().forEach(branch -> replaced.put(branch, ours.of(branch)));
-        replaced.values().removeIf(CommitTimestamp.ZERO::equals);
-        handOver(tx, into, replaced);
-        brought.forEach((branch, seen) -> {
+        var retained = new TreeMap<>(beyond(ours));
+        retained.keySet()
+                .removeIf(branch ->
+                        branch == into.branch()
+                                || RetainedBranches.find(tx.snapshot(), graph, branch).isEmpty());
+        if (retained.size() > BROUGHT_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The merge brings the commits of %,d branches, and %,d are allowed: tag an earlier commit of '%s', and merge that tag first"
+                            .formatted(retained.size(), BROUGHT_MAX, merged.lineage().name()));
+        }
+        handOver(
+                tx,
+                into,
+                retained.keySet().stream()
+                        .filter(branch -> ours.of(branch).isAfter(CommitTimestamp.ZERO))
+                        .toList());
+        long nextFork = GraphKeys.branchCount(tx.snapshot(), graph);
+        retained.forEach((branch, seen) -> {
             tx.putVersionstamped(
-                    GraphKeys.GRAPH, into.merged(branch), Tuple.of(seen, Tuple.COMMIT_STAMP));
+                    GraphKeys.GRAPH,
+                    into.merged(branch),
+                    Tuple.of(seen, Tuple.COMMIT_STAMP, nextFork));
             BranchRetention.keepMerged(tx, graph, into, branch, seen);
         });
     }
 
-    /** Protects for the forks of a branch the merge bases that it is about to replace. */
-    private void handOver(Transaction tx, BranchKeys of, Map<Long, CommitTimestamp> replaced) {
+    /**
+     * Protects for the forks of a branch the merge bases that it is about to replace. Only those
+     * that were created since the replaced merge can have them, and they pass them on to their own
+     * forks in the same way.
+     */
+    private void handOver(Transaction tx, BranchKeys of, List<Long> replaced) {
         if (replaced.isEmpty()) {
             return;
         }
         // a concurrent fork reads and writes this key
         tx.addReadConflict(GraphKeys.branchCount(graph));
         tx.addWriteConflict(GraphKeys.branchCount(graph));
-        CommitTimestamp oldest = Collections.min(replaced.values());
-        for (BranchRecord fork : BranchRetention.descendants(tx, graph, of.branch())) {
-            if (oldest.isAfter(fork.ancestors().getFirst().upTo())) {
-                continue;
-            }
-            VersionVector known = VersionVector.of(BranchOverlay.snapshot(graph, fork, tx));
-            replaced.forEach((branch, seen) -> {
-                if (known.of(branch).equals(seen)) {
-                    BranchRetention.keepMerged(
-                            tx, graph, new BranchKeys(graph, fork.number()), branch, seen);
+        // The base at an ancestor's fork point needs no protection of its own.
+        OptionalLong firstFork =
+                replaced.stream()
+                        .flatMap(branch -> target.lastMerge(branch).stream())
+                        .mapToLong(merge -> merge.tuple().number(2))
+                        .min();
+        if (firstFork.isEmpty()) {
+            return;
+        }
+        for (BranchRecord fork :
+                RetainedBranches.forks(tx.snapshot(), graph, of.branch(), firstFork.getAsLong())) {
+            var known = VersionVector.of(BranchOverlay.snapshot(context, fork, tx));
+            var space = new BranchKeys(graph, fork.number());
+            for (long branch : replaced) {
+                if (known.of(branch).equals(ours.of(branch))) {
+                    // a concurrent drop of the fork would miss this protection
+                    tx.addReadConflict(GraphKeys.retainedBranch(graph, fork.number()));
+                    BranchRetention.keepMerged(tx, graph, space, branch, ours.of(branch));
                 }
-            });
+            }
         }
     }
 
-    /** Protects for a fork from the past the merge bases that it inherits from its ancestors. */
-    public static void inherit(Transaction tx, GraphId graph, BranchRecord fresh) {
-        Map<Long, CommitTimestamp> inherited = new TreeMap<>();
-        for (Ancestor ancestor : fresh.ancestors()) {
-            var space = new BranchKeys(graph, ancestor.branch());
-            VersionVector.merged(tx.asOf(GraphKeys.all(graph), ancestor.upTo()), space)
-                    .forEach((branch, seen) ->
-                            inherited.merge(branch, seen, (a, b) -> a.isAfter(b) ? a : b));
-        }
-        if (!inherited.isEmpty()) {
-            inherited.keySet().retainAll(RetainedBranches.readAll(tx.snapshot(), graph).keySet());
-        }
+    /**
+     * Protects for a fork from the past the merge bases that it inherits from its ancestors.
+     *
+     * @param state with which it begins
+     */
+    public static void inherit(
+            Transaction tx, GraphId graph, BranchRecord fresh, BranchOverlay state) {
         var space = new BranchKeys(graph, fresh.number());
-        inherited.forEach(
-                (branch, seen) -> BranchRetention.keepMerged(tx, graph, space, branch, seen));
-    }
-
-    /** The newest timestamp up to which two states have the same layers. */
-    static CommitTimestamp commonUntil(BranchOverlay one, BranchOverlay other) {
-        for (Layer layer : other.layers()) {
-            for (Layer same : one.layers()) {
-                if (layer.space().branch() == same.space().branch()) {
-                    return BranchRecord.min(layer.reader().stamp(), same.reader().stamp());
-                }
-            }
-        }
-        throw new IllegalStateException("every branch comes from main");
-    }
-
-    /** The newest timestamp up to which two lineages are identical. */
-    static CommitTimestamp commonUntil(List<Ancestor> one, List<Ancestor> other) {
-        for (Ancestor ancestor : one) {
-            Optional<Ancestor> same =
-                    other.stream().filter(a -> a.branch() == ancestor.branch()).findFirst();
-            if (same.isPresent()) {
-                return BranchRecord.min(ancestor.upTo(), same.get().upTo());
-            }
-        }
-        throw new IllegalStateException("every branch comes from main");
+        VersionVector.merged(state.scan(BranchKeys::merges))
+                .forEach((branch, seen) -> {
+                    if (RetainedBranches.find(tx.snapshot(), graph, branch).isPresent()) {
+                        BranchRetention.keepMerged(tx, graph, space, branch, seen);
+                    }
+                });
     }
 
     /** Finds common states. */
     private static final class Finder {
         private final Reader now;
         private final Function<CommitTimestamp, Reader> past;
+        private final GraphContext context;
         private final GraphId graph;
-        private final RetainedBranches branches;
-        private final Map<Map<Long, CommitTimestamp>, Optional<List<Candidate>>> found =
-                new HashMap<>();
+        private final Map<Map<Long, CommitTimestamp>, Optional<Virtual>> found = new HashMap<>();
 
-        Finder(
-                Reader now,
-                Function<CommitTimestamp, Reader> past,
-                GraphId graph,
-                RetainedBranches branches) {
+        Finder(Reader now, Function<CommitTimestamp, Reader> past, GraphContext context) {
             this.now = now;
             this.past = past;
-            this.graph = graph;
-            this.branches = branches;
+            this.context = context;
+            this.graph = context.id();
         }
 
         /** The newest commit of a branch that two states contain, and a timestamp that shows it. */
         private record Tip(long branch, CommitTimestamp commit, CommitTimestamp seen) {}
 
+        /** The base of two bases; empty if the store no longer keeps it. */
+        Optional<Virtual> base(VersionVector one, VersionVector other) {
+            VersionVector common = one.common(other);
+            return found.computeIfAbsent(
+                    common.upTo(), _ -> best(common).map(parts -> new Virtual(this, parts)));
+        }
+
         /**
          * The common states that no other common state contains, newest first. Empty if the store
          * no longer keeps one of them.
          */
-        Optional<List<Candidate>> best(VersionVector one, VersionVector other) {
-            VersionVector common = one.common(other);
-            return found.computeIfAbsent(common.upTo(), _ -> best(common));
-        }
-
-        private Optional<List<Candidate>> best(VersionVector common) {
+        Optional<List<Candidate>> best(VersionVector common) {
             var tips = new ArrayList<Tip>();
             common.upTo().forEach((branch, seen) -> tip(branch, seen).ifPresent(tips::add));
             // a commit is newer than those that it contains
@@ -382,7 +439,7 @@ public final class MergeBase {
                     continue;
                 }
                 // a dropped branch is never the best
-                BranchRecord branch = branches.find(number).orElse(null);
+                BranchRecord branch = RetainedBranches.find(now, graph, number).orElse(null);
                 if (branch != null) {
                     var space = new BranchKeys(graph, number);
                     Optional<Candidate> candidate =
@@ -415,7 +472,7 @@ public final class MergeBase {
 
         private Optional<Candidate> open(BranchRecord branch, CommitTimestamp at) {
             try {
-                var layers = BranchOverlay.of(graph, branch, past.apply(at), past);
+                var layers = BranchOverlay.of(context, branch, past.apply(at), past);
                 return Optional.of(new Candidate(branch, layers, VersionVector.of(layers)));
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.HISTORY_GONE) {
@@ -423,23 +480,6 @@ public final class MergeBase {
                 }
                 return Optional.empty();
             }
-        }
-
-        State joined(List<Candidate> candidates, int depth) {
-            Candidate first = candidates.getFirst();
-            State state = new Single(first.layers());
-            VersionVector contained = first.known();
-            for (Candidate next : candidates.subList(1, candidates.size())) {
-                Optional<List<Candidate>> common =
-                        depth < DEPTH_MAX ? best(contained, next.known()) : Optional.empty();
-                var other = new Single(next.layers());
-                state =
-                        common.isPresent()
-                                ? new Joined(state, other, joined(common.get(), depth + 1))
-                                : new Disputed(state, other);
-                contained = contained.with(next.known());
-            }
-            return state;
         }
     }
 }

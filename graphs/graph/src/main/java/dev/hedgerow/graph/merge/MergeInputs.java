@@ -61,7 +61,7 @@ abstract class MergeInputs implements AutoCloseable {
                                                                     branch, commit))
                                                     .at()))
                             .orElse(now);
-            ours = BranchOverlay.of(graphContext.id(), record, then, this::past);
+            ours = BranchOverlay.of(graphContext, record, then, this::past);
             into = ours.recordOf(graphContext.id(), record);
         } catch (RuntimeException e) {
             close();

@@ -121,7 +121,7 @@ record MergeSides(
         // a base passes each of its states to the function
         var _ =
                 base.read(state -> {
-                    CommitTimestamp common = MergeBase.commonUntil(side, state);
+                    CommitTimestamp common = side.lineage().commonUntil(state.lineage());
                     var _ =
                             History.eachChangedSince(side, common, all)
                                     && History.eachChangedSince(state, common, all);

@@ -119,18 +119,11 @@ sealed interface MergeSource {
                         "The branch '%s' cannot be merged into itself".formatted(named.name()));
             }
             Reader top = request.part().map(part -> earlier(part.upTo())).orElse(target.now());
-            theirs = BranchOverlay.of(context.id(), named, top, target.past());
+            theirs = BranchOverlay.of(context, named, top, target.past());
             from = request.part().isEmpty() ? named : theirs.recordOf(context.id(), named);
             theirsAt = top.stamp();
             schema = SchemaMerge.of(target.catalog(), context, from, target.into());
-            base =
-                    MergeBase.find(
-                            target.now(),
-                            target.past(),
-                            context.id(),
-                            target.ours(),
-                            theirs,
-                            List.of(from, target.into()));
+            base = MergeBase.find(target.now(), target.past(), context, target.ours(), theirs);
         }
 
         private Reader earlier(CommitTimestamp commit) {
@@ -263,7 +256,7 @@ sealed interface MergeSource {
 
         private BranchOverlay open(ValueOrigins.State state) {
             return BranchOverlay.of(
-                    context.id(), state.branch(), target.past().apply(state.at()), target.past());
+                    context, state.branch(), target.past().apply(state.at()), target.past());
         }
 
         private SchemaMerge.Result schema(Reader reader, BranchRecord into) {
@@ -301,10 +294,9 @@ sealed interface MergeSource {
                             MergeBase.find(
                                             target.now(),
                                             target.past(),
-                                            context.id(),
+                                            context,
                                             target.ours(),
-                                            base,
-                                            List.of(baseState.branch(), target.into()))
+                                            base)
                                     .state();
                 }
                 return ancestor.read(state -> MergeSides.has(state, ref) ? Map.of() : null) != null;

@@ -95,22 +95,23 @@ public final class Merger {
                 .transact(tx -> {
                     BranchRecord theirs = BranchRecord.readable(tx, graph, from);
                     BranchRecord ours = BranchRecord.read(tx, graph, into);
+                    BranchOverlay source = BranchOverlay.snapshot(graphContext, theirs, tx);
                     List<ValueOrigins.State> states =
                             MergeBase.find(
                                             tx.snapshot(),
                                             BranchOverlay.past(graph, tx),
-                                            graph,
-                                            BranchOverlay.snapshot(graph, ours, tx),
-                                            BranchOverlay.snapshot(graph, theirs, tx),
-                                            List.of(theirs, ours))
+                                            graphContext,
+                                            BranchOverlay.snapshot(graphContext, ours, tx),
+                                            source)
                                     .states();
                     BranchRecord branch = states.getFirst().branch();
+                    CommitTimestamp at = states.getFirst().at();
+                    boolean isInherited = !at.isAfter(source.lineage().upTo(branch.number()));
                     return BranchRecord.find(tx, graph, branch.name())
-                            .filter(named ->
-                                    states.size() == 1 && named.number() == branch.number())
-                            .map(_ ->
-                                    new ViewAddress.AtTimestamp(
-                                            branch.name(), states.getFirst().at()));
+                            .filter(named -> named.number() == branch.number())
+                            .or(() -> Optional.of(theirs).filter(_ -> isInherited))
+                            .filter(_ -> states.size() == 1)
+                            .map(named -> new ViewAddress.AtTimestamp(named.name(), at));
                 });
     }
 
@@ -219,7 +220,7 @@ public final class Merger {
                         Target.present(tx, graphContext, request));
         MergeCommit.checkHeads(attempt.ours, attempt.source.theirs(), request);
         if (!attempt.source.needsCommit(attempt.plan(memory).size()) && attempt.isEmpty()) {
-            BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), attempt.into, tx);
+            BranchOverlay now = BranchOverlay.snapshot(graphContext, attempt.into, tx);
             throw new MergeAborted(new MergeOutcome.UpToDate(now.head()));
         }
         attempt.check();
@@ -241,7 +242,7 @@ public final class Merger {
         /** The newest state. Concurrent changes of what is read cause a conflict. */
         static Target present(Transaction tx, GraphContext context, MergeRequest request) {
             BranchRecord branch = BranchRecord.read(tx, context.id(), request.into());
-            return new Target(branch, BranchOverlay.of(context.id(), branch, tx), tx.stamp());
+            return new Target(branch, BranchOverlay.of(context, branch, tx), tx.stamp());
         }
 
         /** A state that is only read: the newest one, or that of an earlier commit. */
@@ -251,15 +252,14 @@ public final class Merger {
                 MergeRequest request,
                 Optional<CommitTimestamp> commit) {
             BranchRecord now = BranchRecord.read(tx, context.id(), request.into());
-            BranchOverlay newest = BranchOverlay.snapshot(context.id(), now, tx);
+            BranchOverlay newest = BranchOverlay.snapshot(context, now, tx);
             if (commit.isEmpty() || commit.get().equals(newest.head())) {
                 return new Target(now, newest, tx.stamp());
             }
             var address = new ViewAddress.AtTimestamp(request.into(), commit.get());
             CommitTimestamp at = ResolvedView.resolve(tx, context, address).at();
             Reader then = tx.asOf(context.keys(), at);
-            var rows =
-                    BranchOverlay.of(context.id(), now, then, BranchOverlay.past(context.id(), tx));
+            var rows = BranchOverlay.of(context, now, then, BranchOverlay.past(context.id(), tx));
             return new Target(rows.recordOf(context.id(), now), rows, at);
         }
     }
@@ -319,7 +319,7 @@ public final class Merger {
             long bytesMax = graphContext.loads().transactionBytes();
             var plan = new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax, memory);
             // A read of the head through the transaction would conflict with every writer.
-            CommitTimestamp head = BranchOverlay.snapshot(graphContext.id(), into, tx).head();
+            CommitTimestamp head = BranchOverlay.snapshot(graphContext, into, tx).head();
             boolean isUnmoved =
                     isWholeBranch
                             && oursAt.equals(tx.stamp())

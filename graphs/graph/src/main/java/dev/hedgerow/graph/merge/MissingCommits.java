@@ -2,15 +2,15 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.graph.branch.BranchRetention;
-import dev.hedgerow.graph.branch.RetainedBranches;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Layer;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.KeyRange;
@@ -58,24 +58,19 @@ public final class MissingCommits {
     public static List<Branch.Third> thirdBranches(
             GraphContext graphContext, MergeRequest merge, Predicate<Branch> isOfInterest) {
         GraphId graph = graphContext.id();
-        ViewAddress source =
-                merge.part()
-                        .<ViewAddress>map(
-                                part -> new ViewAddress.AtTimestamp(merge.from(), part.upTo()))
-                        .orElse(new ViewAddress.Head(merge.from()));
-        try (var theirs = BranchSnapshot.open(graphContext, source);
+        try (var theirs = BranchSnapshot.open(graphContext, source(merge));
                 var ours = BranchSnapshot.open(graphContext, new ViewAddress.Head(merge.into()))) {
-            Reader now = ours.layers().layers().getFirst().reader();
+            Reader now = ours.layers().top().reader();
             VersionVector known = VersionVector.of(ours.layers());
             Map<Long, CommitTimestamp> tips = VersionVector.of(theirs.layers()).beyond(known);
             tips.remove(theirs.branch().number());
-            var retained = new RetainedBranches(now, graph, List.of(theirs.branch()));
+
             var found = new ArrayList<Branch.Third>();
             tips.forEach((number, tip) -> {
                 KeyRange log = between(new BranchKeys(graph, number), known.of(number), tip);
                 // A branch that contains any of these commits contains the first.
                 for (Reader.Entry first : now.scan(log, 1, Reader.Direction.ASCENDING)) {
-                    retained.find(number)
+                    RetainedBranches.find(now, graph, number)
                             .ifPresent(third ->
                                     found.add(
                                             new Branch.Third(
@@ -89,6 +84,28 @@ public final class MissingCommits {
                 }
             });
             return found;
+        }
+    }
+
+    private static ViewAddress source(MergeRequest merge) {
+        return merge.part()
+                .<ViewAddress>map(part -> new ViewAddress.AtTimestamp(merge.from(), part.upTo()))
+                .orElse(new ViewAddress.Head(merge.from()));
+    }
+
+    /** See {@code Graph.inheritedBy}. */
+    public static List<Branch.Inherited> inheritedBy(
+            GraphContext graphContext, MergeRequest merge) {
+        try (var theirs = BranchSnapshot.open(graphContext, source(merge));
+                var ours = BranchSnapshot.open(graphContext, new ViewAddress.Head(merge.into()))) {
+            return VersionVector.of(theirs.layers()).above(VersionVector.of(ours.layers())).stream()
+                    .skip(1)
+                    .flatMap(each ->
+                            RetainedBranches.find(theirs.now(), graphContext.id(), each.branch())
+                                    .stream()
+                                    .map(branch ->
+                                            new Branch.Inherited(branch.branch(), each.upTo())))
+                    .toList();
         }
     }
 
@@ -106,7 +123,7 @@ public final class MissingCommits {
             return Optional.empty();
         }
         GraphId graph = graphContext.id();
-        var retained = new RetainedBranches(now, graph, List.of(origin));
+
         var open = new ArrayDeque<>(List.of(origin));
         var seen = new TreeSet<>(List.of(origin.number()));
         while (!open.isEmpty()) {
@@ -121,13 +138,9 @@ public final class MissingCommits {
                     }
                 }
             }
-            // Main has no record of its successors, and all branches are among them.
-            (next.number() == BranchRecord.MAIN
-                            ? RetainedBranches.readAll(now, graph).keySet()
-                            : BranchRetention.successors(now, graph, next.number()))
-                    .stream()
-                            .filter(seen::add)
-                            .forEach(each -> retained.find(each).ifPresent(open::add));
+            RetainedBranches.successors(now, graph, next.number(), 0).stream()
+                    .filter(seen::add)
+                    .forEach(each -> RetainedBranches.find(now, graph, each).ifPresent(open::add));
         }
         return Optional.empty();
     }
@@ -146,16 +159,13 @@ public final class MissingCommits {
         try (var one = BranchSnapshot.open(graphContext, new ViewAddress.Head(in));
                 var other = BranchSnapshot.open(graphContext, new ViewAddress.Head(of))) {
             VersionVector known = VersionVector.of(one.layers());
-            Layer top = other.layers().layers().getFirst();
+            Layer top = other.layers().top();
             int count = 0;
             Map<Long, CommitTimestamp> tips =
                     withMerged
                             ? VersionVector.of(other.layers()).beyond(known)
-                            : other.layers().layers().stream()
-                                    .collect(
-                                            Collectors.toMap(
-                                                    each -> each.space().branch(),
-                                                    each -> each.reader().stamp()));
+                            : VersionVector.of(other.layers()).above(known).stream()
+                                    .collect(Collectors.toMap(Segment::branch, Segment::upTo));
             for (var branch : tips.entrySet()) {
                 CommitTimestamp last = known.of(branch.getKey());
                 if (count < max && branch.getValue().isAfter(last)) {

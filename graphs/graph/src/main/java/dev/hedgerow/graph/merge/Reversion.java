@@ -163,14 +163,14 @@ public final class Reversion {
         Attempt(Transaction tx, MergeRequest.RevertTo request, EarlierState earlier) {
             this.tx = tx;
             branch = BranchRecord.read(tx, graphContext.id(), request.branch());
-            ours = BranchOverlay.of(graphContext.id(), branch, tx);
+            ours = BranchOverlay.of(graphContext, branch, tx);
             schema = SchemaMerge.reverted(tx, graphContext, branch, earlier.schemaVersion(branch));
             var schemas =
                     new MergeSchemas(graphContext, branch, ours, earlier.rows(), schema.rows());
             rowMapper = schemas.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
-            BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), branch, tx);
+            BranchOverlay now = BranchOverlay.snapshot(graphContext, branch, tx);
             earlier.checkIsIn(now, request.branch());
 
             MergeRequest merge = merge(request);

@@ -78,11 +78,7 @@ final class SchemaMerge {
             }
             SchemaMigration.follow(tx, graphContext, into, rows);
             IndexBackfill.request(
-                    tx,
-                    graphContext,
-                    into.name(),
-                    BranchOverlay.of(graphContext.id(), into, tx),
-                    rows);
+                    tx, graphContext, into.name(), BranchOverlay.of(graphContext, into, tx), rows);
         }
     }
 

@@ -125,7 +125,7 @@ final class RowBackfill {
             return new Page.Done();
         }
         RowMapper rows = context.rows(record);
-        BranchOverlay stored = BranchOverlay.snapshot(context.id(), record, tx);
+        BranchOverlay stored = BranchOverlay.snapshot(context, record, tx);
         BranchKeys space = stored.space();
         if (isDone(tx, space, rows.pending())) {
             return new Page.Done();
@@ -151,7 +151,7 @@ final class RowBackfill {
                         at.isNull(1) ? Optional.empty() : Optional.of(Ref.of(type, at.tuple(1))),
                         size);
         var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
-        BranchOverlay live = BranchOverlay.of(context.id(), record, tx);
+        BranchOverlay live = BranchOverlay.of(context, record, tx);
         for (Entry entry : page) {
             if (violations.total() >= SchemaMigrationResult.Assessment.LISTED_MAX) {
                 break;

@@ -55,8 +55,7 @@ public final class SchemaMigration {
     }
 
     private Schemas.Plan plan(BranchSnapshot open, Schema requested) {
-        Schemas.Plan plan =
-                plan(open.layers().layers().getFirst().reader(), open.branch(), requested);
+        Schemas.Plan plan = plan(open.layers().top().reader(), open.branch(), requested);
         var steps = new ArrayList<>(plan.steps());
         for (var each :
                 IndexBackfill.unfilled(

@@ -182,9 +182,28 @@ public final class BranchKeys {
         return range("k", commit);
     }
 
-    /** The name of the protected timestamp for an ancestor that the branch sees. */
-    public Key keptFork(long ancestor) {
-        return key(merged(ancestor).with("fork"));
+    /** The name of the protected timestamp of its fork point. */
+    public Key keptFork() {
+        return prefix.with(Tuple.of("f"));
+    }
+
+    /** The name of a branch whose parent this one is. */
+    public Key child(long child) {
+        return prefix.with(Tuple.of("f", child));
+    }
+
+    public KeyRange children() {
+        return range("f");
+    }
+
+    /** The number of bytes with which all keys of the branch begin. */
+    int prefixBytes() {
+        return prefix.bytes().length;
+    }
+
+    /** The key of the commit's entry among all commits of the graph. */
+    Tuple commitBranchTuple() {
+        return Tuple.of(root.string(0), "bl", Tuple.COMMIT_STAMP);
     }
 
     /** The last merge from the other branch. */

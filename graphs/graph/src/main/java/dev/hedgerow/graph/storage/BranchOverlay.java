@@ -1,6 +1,8 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Segment;
+import dev.hedgerow.graph.storage.KeySummary.Probe;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -12,14 +14,21 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy-on-write view of a branch: its own rows over those of its ancestors as of the fork points,
  * like the layers of a union file system. A tombstone, an entry with an empty value, hides the rows
  * below it.
+ *
+ * <p>A read looks in the nearest ancestors one by one. Below them, a {@link KeySummary} for each
+ * run of ancestors says which have the key, so depth adds no reads (decision 0138). Not
+ * thread-safe.
  */
 @SuppressWarnings("MutablePublicArray") // a value of the store, which is never modified
 public final class BranchOverlay {
@@ -29,21 +38,36 @@ public final class BranchOverlay {
     /** The value of entries that have all information in their key. */
     public static final byte[] PRESENT = {1};
 
-    private final List<Layer> layers;
+    private final GraphContext context;
+    private final Segment lineage;
+    private final Layer top;
+    private final Function<CommitTimestamp, Reader> past;
+    private final Map<Segment, Layer> opened = new HashMap<>();
 
-    /** The layers, topmost first. */
-    public BranchOverlay(List<Layer> layers) {
-        this.layers = List.copyOf(layers);
+    /**
+     * @param top reads the first segment of the lineage
+     * @param past opens an ancestor when it is first read
+     */
+    public BranchOverlay(
+            GraphContext context,
+            Segment lineage,
+            Reader top,
+            Function<CommitTimestamp, Reader> past) {
+        this.context = context;
+        this.lineage = lineage;
+        this.top = new Layer(new BranchKeys(context.id(), lineage.branch()), top);
+        this.past = past;
     }
 
     /** The branch in the transaction. Only its own rows can cause conflicts. */
-    public static BranchOverlay of(GraphId graph, BranchRecord branch, Transaction tx) {
-        return of(graph, branch, tx, past(graph, tx));
+    public static BranchOverlay of(GraphContext context, BranchRecord branch, Transaction tx) {
+        return of(context, branch, tx, past(context.id(), tx));
     }
 
     /** The branch at the start of the transaction, read without conflicts. */
-    public static BranchOverlay snapshot(GraphId graph, BranchRecord branch, Transaction tx) {
-        return of(graph, branch, tx.asOf(GraphKeys.all(graph), tx.stamp()), past(graph, tx));
+    public static BranchOverlay snapshot(
+            GraphContext context, BranchRecord branch, Transaction tx) {
+        return of(context, branch, tx.asOf(context.keys(), tx.stamp()), past(context.id(), tx));
     }
 
     /**
@@ -52,18 +76,11 @@ public final class BranchOverlay {
      * @param past opens earlier snapshots
      */
     public static BranchOverlay of(
-            GraphId graph,
+            GraphContext context,
             BranchRecord branch,
             Reader top,
             Function<CommitTimestamp, Reader> past) {
-        var layers = new ArrayList<Layer>();
-        layers.add(new Layer(new BranchKeys(graph, branch.number()), top));
-        for (BranchRecord.Ancestor ancestor : branch.ancestors()) {
-            layers.add(
-                    new Layer(
-                            new BranchKeys(graph, ancestor.branch()), past.apply(ancestor.upTo())));
-        }
-        return new BranchOverlay(layers);
+        return new BranchOverlay(context, context.lineage(branch, top.stamp()), top, past);
     }
 
     /** Opens the graph at earlier timestamps in a transaction. */
@@ -71,28 +88,144 @@ public final class BranchOverlay {
         return at -> tx.asOf(GraphKeys.all(graph), at);
     }
 
-    public List<Layer> layers() {
-        return layers;
+    /** The branch up to the timestamp of this state, and its ancestors. */
+    public Segment lineage() {
+        return lineage;
+    }
+
+    /** The rows of the branch itself. */
+    public Layer top() {
+        return top;
+    }
+
+    /** The rows of a segment of the lineage. */
+    public Layer layer(Segment segment) {
+        return segment.branch() == lineage.branch()
+                ? top
+                : opened.computeIfAbsent(
+                        segment, _ -> new Layer(space(segment), past.apply(segment.upTo())));
+    }
+
+    /** The state that ends with a segment of the lineage. */
+    public BranchOverlay upTo(Segment segment) {
+        return new BranchOverlay(context, segment, layer(segment).reader(), past);
     }
 
     /** The key space for writes to the branch. */
     public BranchKeys space() {
-        return layers.getFirst().space();
+        return top.space();
+    }
+
+    /** The key space of a segment. */
+    public BranchKeys space(Segment segment) {
+        return new BranchKeys(context.id(), segment.branch());
     }
 
     /** Whether a deletion needs a tombstone, because a lower layer can have the entry. */
     public boolean hasAncestors() {
-        return layers.size() > 1;
+        return lineage.depth() > 0;
     }
 
     public Optional<Entry> get(Function<BranchKeys, Key> key) {
-        for (Layer layer : layers) {
-            Optional<Entry> entry = layer.reader().get(key.apply(layer.space()));
+        return topmost(key).filter(Layer::isRow);
+    }
+
+    /** The entry of the topmost layer that has one. It can be a tombstone. */
+    public Optional<Entry> topmost(Function<BranchKeys, Key> key) {
+        return topmost(key, 0);
+    }
+
+    /** The row of the last merge that has brought commits of a branch. */
+    public Optional<Entry> lastMerge(long branch) {
+        // What an older branch was forked from is older still, and cannot have merged this one.
+        return topmost(
+                space -> Key.of(GraphKeys.GRAPH, space.merged(branch)),
+                lineage.notNewerThan(branch).depth());
+    }
+
+    /**
+     * @param depthMin of the last layer that is read
+     */
+    private Optional<Entry> topmost(Function<BranchKeys, Key> key, int depthMin) {
+        Optional<Entry> entry = top.reader().get(key.apply(top.space()));
+        if (entry.isPresent() || lineage.depth() <= depthMin) {
+            return entry;
+        }
+        var below = ancestorsWith(key, depthMin);
+        for (Layer layer = below.next(); layer != null; layer = below.next()) {
+            entry = layer.reader().get(key.apply(layer.space()));
             if (entry.isPresent()) {
-                return entry.filter(Layer::isRow);
+                break;
             }
         }
-        return Optional.empty();
+        return entry;
+    }
+
+    private Candidates ancestorsWith(Function<BranchKeys, Key> key, int depthMin) {
+        return new Candidates(main -> Optional.of(Probe.of(main, key.apply(main))), depthMin);
+    }
+
+    /** The ancestors that can have a key or prefix, topmost first. */
+    private final class Candidates {
+        private final Function<BranchKeys, Optional<Probe>> sought;
+        private final int depthMin;
+        private Optional<Probe> probe = Optional.empty();
+        private @Nullable Segment at = lineage.base();
+
+        /** One bit for each of the next segments, set if it has to be read. */
+        private int read = KeySummary.ALL;
+
+        Candidates(Function<BranchKeys, Optional<Probe>> sought, int depthMin) {
+            this.depthMin = depthMin;
+            this.sought = sought;
+        }
+
+        @Nullable Layer next() {
+            while (at != null && at.depth() >= depthMin) {
+                Segment segment = at;
+                if (segment.depth() % Segment.RUN == 0) {
+                    // The base has no summary, since each of its forks sees it at another
+                    // timestamp.
+                    boolean isSummarized =
+                            segment.depth() > 0 && segment.depth() < lineage.depth() - 1;
+                    read = isSummarized ? summarized(segment) : KeySummary.ALL;
+                }
+                boolean isRead = (read & 1) != 0;
+                read >>= 1;
+                at = read == 0 ? segment.nextRun() : segment.base();
+                if (isRead) {
+                    return layer(segment);
+                }
+            }
+            return null;
+        }
+
+        private int summarized(Segment first) {
+            if (probe.isEmpty()) {
+                probe = sought.apply(new BranchKeys(context.id(), BranchRecord.MAIN));
+            }
+            return probe.map(each ->
+                            context.summaries()
+                                    .layers(
+                                            context.id(),
+                                            first,
+                                            each,
+                                            () -> KeySummary.of(each.table(), run(first))))
+                    .orElse(KeySummary.ALL);
+        }
+
+        private List<Layer> run(Segment first) {
+            return first.downwards().limit(Segment.RUN).map(BranchOverlay.this::layer).toList();
+        }
+
+        /** The branch itself, and all of them. */
+        List<Layer> withTop() {
+            var layers = new ArrayList<>(List.of(top));
+            for (Layer layer = next(); layer != null; layer = next()) {
+                layers.add(layer);
+            }
+            return layers;
+        }
     }
 
     /**
@@ -102,7 +235,11 @@ public final class BranchOverlay {
      *     read set
      */
     public Iterable<Entry> scan(Function<BranchKeys, KeyRange> range, int page) {
-        return () -> new OverlayScan(layers, range, page);
+        return () ->
+                new OverlayScan(
+                        new Candidates(main -> Probe.of(main, range.apply(main)), 0).withTop(),
+                        range,
+                        page);
     }
 
     public Iterable<Entry> scan(Function<BranchKeys, KeyRange> range) {
@@ -111,7 +248,7 @@ public final class BranchOverlay {
 
     /** The number of stored rows of the type. Every layer counts its own inserts and deletes. */
     public long count(EntityType type) {
-        return layers.stream()
+        return ancestorsWith(space -> space.count(type.number()), 0).withTop().stream()
                 .flatMap(layer -> layer.reader().get(layer.space().count(type.number())).stream())
                 .mapToLong(Transaction::counter)
                 .sum();
@@ -136,7 +273,7 @@ public final class BranchOverlay {
      * @param later the row at a later time
      */
     public BranchRecord recordOf(GraphId graph, BranchRecord later) {
-        return BranchRecord.find(layers.getFirst().reader(), graph, later.name())
+        return BranchRecord.find(top.reader(), graph, later.name())
                 .filter(then -> then.number() == later.number())
                 .or(() ->
                         newestCommit(later.name())
@@ -146,7 +283,12 @@ public final class BranchOverlay {
 
     private Optional<Commit> newestCommit(String branch) {
         return get(BranchKeys::head)
-                .flatMap(head -> get(space -> space.commit(head.tuple().stamp(0))))
+                .flatMap(head -> logEntry(head.tuple().stamp(0)))
                 .map(entry -> CommitCodec.decode(branch, entry));
+    }
+
+    /** The log entry of a commit, if it is in the lineage. */
+    public Optional<Entry> logEntry(CommitTimestamp commit) {
+        return top.reader().get(space(lineage.asOf(commit)).commit(commit));
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -11,12 +12,13 @@ import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The stored row of a branch: its number, schema version and ancestors.
+ * The stored row of a branch: its number, schema version and fork point.
  *
  * @param number never used again in the graph
- * @param ancestors the parent first, then its parent, up to main
+ * @param fork empty for main
  * @param pendingVersion the schema that a running change will commit; 0 for none
  * @param hasSource whether a source can own types, so that other graphs' writers need not read
  *     which
@@ -27,25 +29,45 @@ public record BranchRecord(
         int schemaVersion,
         String actor,
         CommitTimestamp created,
-        List<Ancestor> ancestors,
+        Optional<Fork> fork,
         Branch.Rules rules,
         int pendingVersion,
         boolean hasSource) {
-    /** The maximum depth of nested branches. A read can look in each of them. */
-    public static final int DEPTH_MAX = 16;
 
     public static final long MAIN = 0;
 
     /** An ancestor, visible up to a timestamp. */
     public record Ancestor(long branch, String name, CommitTimestamp upTo) {
-        Ancestor upTo(CommitTimestamp at) {
-            return new Ancestor(branch, name, min(upTo, at));
+        public static Ancestor of(Segment segment) {
+            return new Ancestor(segment.branch(), segment.name(), segment.upTo());
+        }
+
+        /** The same ancestor, visible up to at most this timestamp. */
+        public Ancestor asOf(CommitTimestamp at) {
+            return new Ancestor(branch, name, upTo.min(at));
+        }
+
+        Segment over(@Nullable Segment base) {
+            return new Segment(branch, name, upTo, base);
+        }
+
+        Tuple encode() {
+            return Tuple.of(branch, name, upTo);
+        }
+
+        static Ancestor decode(Tuple stored) {
+            return new Ancestor(stored.number(0), stored.string(1), stored.stamp(2));
         }
     }
 
-    public BranchRecord {
-        ancestors = List.copyOf(ancestors);
-    }
+    /**
+     * Where a branch begins.
+     *
+     * @param base the layer below its rows. It never changes, and can be a deleted branch.
+     * @param parent its nearest ancestor with a name, which users see. Deletions keep that of a
+     *     named branch up to date.
+     */
+    public record Fork(Ancestor base, Ancestor parent) {}
 
     /** A branch without a pending schema. */
     public BranchRecord(
@@ -54,25 +76,13 @@ public record BranchRecord(
             int schemaVersion,
             String actor,
             CommitTimestamp created,
-            List<Ancestor> ancestors,
+            Optional<Fork> fork,
             Branch.Rules rules) {
-        this(name, number, schemaVersion, actor, created, ancestors, rules, 0, false);
-    }
-
-    /** The layers below a branch that starts at this timestamp. */
-    public List<Ancestor> lineage(CommitTimestamp at) {
-        var lineage = new ArrayList<Ancestor>();
-        lineage.add(new Ancestor(number, name, at));
-        ancestors.forEach(ancestor -> lineage.add(ancestor.upTo(at)));
-        return lineage;
-    }
-
-    public static CommitTimestamp min(CommitTimestamp a, CommitTimestamp b) {
-        return a.isAfter(b) ? b : a;
+        this(name, number, schemaVersion, actor, created, fork, rules, 0, false);
     }
 
     public Branch branch() {
-        Optional<Ancestor> parent = ancestors.stream().findFirst();
+        Optional<Ancestor> parent = fork.map(Fork::parent);
         return new Branch(
                 name,
                 parent.map(Ancestor::name),
@@ -83,56 +93,51 @@ public record BranchRecord(
                 rules);
     }
 
-    /** Whether the branch reads the rows of the other one as a layer. */
-    public boolean descendsFrom(long branch) {
-        return ancestors.stream().anyMatch(ancestor -> ancestor.branch() == branch);
+    /** Whether the rows of the other branch are the layer below those of this one. */
+    public boolean isForkOf(long branch) {
+        return fork.filter(each -> each.base().branch() == branch).isPresent();
     }
 
-    /** The name of this branch or one of its ancestors, as it was at the fork. */
-    String nameOf(long branch) {
-        return ancestors.stream()
-                .filter(ancestor -> ancestor.branch() == branch)
-                .map(Ancestor::name)
-                .findFirst()
-                .orElse(name);
-    }
-
-    public BranchRecord withPending(int version) {
-        return new BranchRecord(
-                name, number, schemaVersion, actor, created, ancestors, rules, version, hasSource);
-    }
-
-    /** The same branch with another schema version, and none pending. */
-    public BranchRecord withSchema(int version) {
-        return new BranchRecord(
-                name, number, version, actor, created, ancestors, rules, 0, hasSource);
-    }
-
-    public BranchRecord withSource(boolean has) {
-        return new BranchRecord(
-                name, number, schemaVersion, actor, created, ancestors, rules, pendingVersion, has);
-    }
-
-    /** The same branch with other rules. */
-    public BranchRecord withRules(Branch.Rules next) {
+    public BranchRecord withParent(Ancestor parent) {
+        Optional<Fork> next = fork.map(each -> new Fork(each.base(), parent));
         return new BranchRecord(
                 name,
                 number,
                 schemaVersion,
                 actor,
                 created,
-                ancestors,
                 next,
+                rules,
                 pendingVersion,
                 hasSource);
     }
 
+    public BranchRecord withPending(int version) {
+        return new BranchRecord(
+                name, number, schemaVersion, actor, created, fork, rules, version, hasSource);
+    }
+
+    /** The same branch with another schema version, and none pending. */
+    public BranchRecord withSchema(int version) {
+        return new BranchRecord(name, number, version, actor, created, fork, rules, 0, hasSource);
+    }
+
+    public BranchRecord withSource(boolean has) {
+        return new BranchRecord(
+                name, number, schemaVersion, actor, created, fork, rules, pendingVersion, has);
+    }
+
+    /** The same branch with other rules. */
+    public BranchRecord withRules(Branch.Rules next) {
+        return new BranchRecord(
+                name, number, schemaVersion, actor, created, fork, next, pendingVersion, hasSource);
+    }
+
     /** The stored value. For a new branch, the commit fills in the timestamp of the creation. */
     public Tuple value(boolean fresh) {
-        Tuple forks = Tuple.of();
-        for (Ancestor ancestor : ancestors) {
-            forks = forks.with(ancestor.branch(), ancestor.name(), ancestor.upTo());
-        }
+        Tuple forks =
+                fork.map(each -> Tuple.of(each.base().encode(), each.parent().encode()))
+                        .orElse(Tuple.of());
         Tuple row =
                 Tuple.of(
                         number,
@@ -155,18 +160,14 @@ public record BranchRecord(
     public static BranchRecord decode(String name, Tuple value) {
         // a tag has its commit there
         boolean isBranch = value.size() > 9 && value.get(9) instanceof Boolean;
-        Tuple forks = value.tuple(4);
-        var ancestors = new ArrayList<Ancestor>();
-        for (int i = 0; i < forks.size(); i += 3) {
-            ancestors.add(new Ancestor(forks.number(i), forks.string(i + 1), forks.stamp(i + 2)));
-        }
+
         return new BranchRecord(
                 name,
                 value.number(0),
                 Math.toIntExact(value.number(1)),
                 value.string(2),
                 value.stamp(3),
-                ancestors,
+                fork(name, value.tuple(4)),
                 new Branch.Rules(
                         value.bool(5),
                         value.bool(6),
@@ -175,6 +176,19 @@ public record BranchRecord(
                         isBranch && value.size() > 11 && value.bool(11)),
                 Math.toIntExact(value.number(8)),
                 isBranch && value.bool(9));
+    }
+
+    private static Optional<Fork> fork(String name, Tuple stored) {
+        if (stored.size() == 0) {
+            return Optional.empty();
+        }
+        if (!(stored.get(0) instanceof Tuple base)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The branch or tag '%s' is from a build before 0.1.0: merge or export it with that build, and fork the graph to go on with main"
+                            .formatted(name));
+        }
+        return Optional.of(new Fork(Ancestor.decode(base), Ancestor.decode(stored.tuple(1))));
     }
 
     /** Reads the branch, or fails with BRANCH_NOT_FOUND; with WRONG_STATE for a tag. */
@@ -191,9 +205,12 @@ public record BranchRecord(
 
     /** Reads a branch or a tag, which is stored as a fork that never gets a commit. */
     public static BranchRecord readable(Reader reader, GraphId graph, String name) {
+        return findReadable(reader, graph, name).orElseThrow(() -> missing(name));
+    }
+
+    static Optional<BranchRecord> findReadable(Reader reader, GraphId graph, String name) {
         return find(reader, graph, name)
-                .or(() -> reader.get(GraphKeys.tag(graph, name)).map(BranchRecord::ofTag))
-                .orElseThrow(() -> missing(name));
+                .or(() -> reader.get(GraphKeys.tag(graph, name)).map(BranchRecord::ofTag));
     }
 
     /** The branches that have a name, and the tags. */

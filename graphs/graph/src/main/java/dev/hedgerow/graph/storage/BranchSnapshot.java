@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader;
@@ -7,7 +8,10 @@ import dev.hedgerow.store.Store.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A consistent view of a branch, with open snapshots of the branch and each ancestor. */
+/**
+ * A consistent view of a branch, with open snapshots of the branch and of the ancestors that it
+ * reads.
+ */
 public final class BranchSnapshot implements AutoCloseable {
     private final BranchRecord branch;
     private final BranchOverlay branchOverlay;
@@ -59,14 +63,15 @@ public final class BranchSnapshot implements AutoCloseable {
             BranchRecord branch,
             Snapshot top,
             List<Snapshot> snapshots) {
-        var layers = new ArrayList<Layer>();
-        layers.add(new Layer(new BranchKeys(graphContext.id(), branch.number()), top));
-        for (BranchRecord.Ancestor ancestor : branch.ancestors()) {
-            CommitTimestamp upTo = BranchRecord.min(ancestor.upTo(), top.stamp());
-            Snapshot below = keep(snapshots, graphContext.snapshot(upTo));
-            layers.add(new Layer(new BranchKeys(graphContext.id(), ancestor.branch()), below));
-        }
-        var overlay = new BranchOverlay(layers);
+        var overlay =
+                BranchOverlay.of(
+                        graphContext,
+                        branch,
+                        top,
+                        at -> keep(snapshots, graphContext.snapshot(at)));
+        // These stay readable even if the branch is deleted and the retention passes its fork
+        // point.
+        overlay.lineage().downwards().limit(Segment.RUN).forEach(overlay::layer);
         return new BranchSnapshot(overlay.recordOf(graphContext.id(), branch), overlay, snapshots);
     }
 
@@ -75,14 +80,9 @@ public final class BranchSnapshot implements AutoCloseable {
         return snapshot;
     }
 
-    /** The branch at this timestamp, with its ancestors. */
-    public List<BranchRecord.Ancestor> lineage() {
-        return branch.lineage(timestamp());
-    }
-
     /** The timestamp at which the branch is read. */
     public CommitTimestamp timestamp() {
-        return branchOverlay.layers().getFirst().reader().stamp();
+        return branchOverlay.top().reader().stamp();
     }
 
     /** The store at the time when this snapshot was opened. */
@@ -93,11 +93,6 @@ public final class BranchSnapshot implements AutoCloseable {
     /** The branch's row at this timestamp. */
     public BranchRecord branch() {
         return branch;
-    }
-
-    /** The name of the branch of a layer. */
-    public String nameOf(Layer layer) {
-        return branch.nameOf(layer.space().branch());
     }
 
     public BranchOverlay layers() {

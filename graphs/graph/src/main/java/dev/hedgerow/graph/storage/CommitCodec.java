@@ -113,6 +113,10 @@ public final class CommitCodec {
                         head.settled(),
                         Tuple.ofAll(head.authors())));
         tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));
+        if (space.branch() != BranchRecord.MAIN) {
+            tx.putVersionstamped(
+                    GraphKeys.GRAPH, space.commitBranchTuple(), Tuple.of(space.branch()));
+        }
     }
 
     public static Commit decode(String branch, Entry entry) {
@@ -140,7 +144,7 @@ public final class CommitCodec {
         return entry.tuple().bool(6);
     }
 
-    static CommitTimestamp stamp(Key commit) {
+    public static CommitTimestamp stamp(Key commit) {
         return GraphKeys.inBranch(commit).stamp(1);
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -65,13 +66,13 @@ public final class ErasedRows {
                 Tuple.of(delta));
     }
 
-    /** The number of erased rows that the counter of a type includes in a layer. */
-    public static long counted(Reader now, Layer layer, int type) {
-        CommitTimestamp at = layer.reader().stamp();
+    /** The number of erased rows that the counter of a type includes in a segment. */
+    public static long counted(Reader now, GraphId graph, Segment segment, int type) {
+        CommitTimestamp at = segment.upTo();
         if (!now.stamp().isAfter(at)) {
             return 0;
         }
-        Tuple prefix = layer.space().corrections(type);
+        Tuple prefix = new BranchKeys(graph, segment.branch()).corrections(type);
         long rows = 0;
         for (var entry :
                 now.stream(

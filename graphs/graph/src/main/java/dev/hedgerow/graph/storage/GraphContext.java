@@ -3,6 +3,7 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.migration.PendingChange;
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -32,6 +33,8 @@ public record GraphContext(
         Store store,
         Environment environment,
         SchemaVersions schemas,
+        Ancestry ancestry,
+        KeySummaries summaries,
         LoadRequest.Limits loads,
         Consumer<String> writes,
         Branch.Backfills backfills) {
@@ -89,6 +92,11 @@ public record GraphContext(
         return IntStream.rangeClosed(rows(newest).schema().isOpen() ? newest : 1, newest)
                 .mapToObj(each -> rows(each).schema())
                 .toList();
+    }
+
+    /** The lineage of a stored branch at a timestamp. The branch itself is its first segment. */
+    public Segment lineage(BranchRecord branch, CommitTimestamp at) {
+        return ancestry.lineage(id, branch, at);
     }
 
     /** The keys of the graph, which are one scope of the store. */

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HashKey;
@@ -90,9 +91,42 @@ public final class GraphKeys {
         return reader.get(branchCount(graph)).map(entry -> entry.tuple().number(0)).orElse(1L);
     }
 
-    /** What the last count of the branches has found. */
-    public static Key branchCensus(GraphId graph) {
-        return GRAPH.key(graph.value(), "bq");
+    /** The counter of the named branches, without main. */
+    public static Key namedCount(GraphId graph) {
+        return GRAPH.key(graph.value(), "bt");
+    }
+
+    /** The counter of the named branches that an actor has created. */
+    public static Key namedCount(GraphId graph, String actor) {
+        return GRAPH.key(graph.value(), "bt", actor);
+    }
+
+    /** The name of a branch or tag that has not been dropped. */
+    public static Key retainedBranch(GraphId graph, long branch) {
+        return GRAPH.key(graph.value(), "bn", branch);
+    }
+
+    static KeyRange retainedBranches(GraphId graph) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bn"));
+    }
+
+    /** The base of a branch that has been forked; see {@link Ancestry}. */
+    public static Key forkedBranch(GraphId graph, long branch) {
+        return GRAPH.key(graph.value(), "bf", branch);
+    }
+
+    /** The number of the branch of a commit that was not made on main. */
+    public static Key commitBranch(GraphId graph, CommitTimestamp commit) {
+        return GRAPH.key(graph.value(), "bl", commit);
+    }
+
+    /** A detached branch that has lost a successor, and may be dropped. */
+    public static Key releasedBranch(GraphId graph, long branch) {
+        return GRAPH.key(graph.value(), "bw", branch);
+    }
+
+    public static KeyRange releasedBranches(GraphId graph) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bw"));
     }
 
     /** A branch of a deleted graph. */
@@ -127,10 +161,6 @@ public final class GraphKeys {
     /** A deleted branch that is retained, because it can still be a merge base. */
     public static Key detachedBranch(GraphId graph, long branch) {
         return GRAPH.key(graph.value(), "bk", branch);
-    }
-
-    public static KeyRange detachedBranches(GraphId graph) {
-        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bk"));
     }
 
     /** A deleted branch whose rows are yet to be removed. */

@@ -4,30 +4,52 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the sorted entries of a branch and its ancestors. It compares keys in the buffer of the
- * oldest ancestor, because most entries come from there.
+ * Merges the sorted entries of a branch and its ancestors. Most entries come from main, so keys are
+ * compared in its key space, and only the cursors of the layers above it are in a heap.
  */
 final class OverlayScan implements Iterator<Entry> {
-    private final List<Cursor> cursors = new ArrayList<>();
+    /** So many layers read full pages. More of them share the memory of these. */
+    private static final int FULL_PAGES = 32;
+
+    private final PriorityQueue<Cursor> above =
+            new PriorityQueue<>(
+                    Comparator.comparing(Cursor::key).thenComparingInt(each -> each.level));
+    private final Cursor bottom;
     private @Nullable Entry next;
 
+    /**
+     * @param layers topmost first
+     */
     OverlayScan(List<Layer> layers, Function<BranchKeys, KeyRange> range, int page) {
-        BranchKeys bottom = layers.getLast().space();
-        for (Layer layer : layers) {
-            var cursor = new Cursor(layer.reader(), range.apply(layer.space()), page);
-            cursor.rebase = layer.space() == bottom ? null : bottom;
-            cursor.advance();
-            cursors.add(cursor);
+        BranchKeys main = layers.getLast().space();
+        int shared = Math.min(page, Math.max(1, FULL_PAGES * Reader.PAGE / layers.size()));
+        for (int level = 0; level < layers.size() - 1; level++) {
+            Layer layer = layers.get(level);
+            var cursor = new Cursor(layer.reader(), range.apply(layer.space()), shared);
+            cursor.rebase = main;
+            cursor.level = level;
+            advance(cursor);
         }
+        bottom = new Cursor(layers.getLast().reader(), range.apply(main), page);
+        bottom.advance();
         next = find();
+    }
+
+    private void advance(Cursor cursor) {
+        cursor.advance();
+        if (cursor.key != null) {
+            above.add(cursor);
+        }
     }
 
     @Override
@@ -48,21 +70,20 @@ final class OverlayScan implements Iterator<Entry> {
     /** The next existing entry. Entries of lower layers with the same key are skipped. */
     private @Nullable Entry find() {
         while (true) {
-            Cursor first = null;
-            for (Cursor cursor : cursors) {
-                if (cursor.key != null && (first == null || cursor.isBefore(first))) {
-                    first = cursor;
-                }
-            }
-            if (first == null || first.entry == null || first.key == null) {
-                return null;
+            Cursor first = above.peek();
+            if (first == null || (bottom.key != null && bottom.key.compareTo(first.key()) < 0)) {
+                first = bottom;
             }
             Entry entry = first.entry;
-            Key key = first.key;
-            for (Cursor cursor : cursors) {
-                if (key.equals(cursor.key)) {
-                    cursor.advance();
-                }
+            if (entry == null) {
+                return null;
+            }
+            Key key = first.key();
+            while (!above.isEmpty() && above.element().key().equals(key)) {
+                advance(above.remove());
+            }
+            if (key.equals(bottom.key)) {
+                bottom.advance();
             }
             if (Layer.isRow(entry)) {
                 return entry;
@@ -77,6 +98,7 @@ final class OverlayScan implements Iterator<Entry> {
         private KeyRange rest;
         private Iterator<Entry> page = List.<Entry>of().iterator();
         private boolean last;
+        private int level;
         private @Nullable BranchKeys rebase;
         private @Nullable Entry entry;
         private @Nullable Key key;
@@ -87,8 +109,8 @@ final class OverlayScan implements Iterator<Entry> {
             this.pageSize = pageSize;
         }
 
-        boolean isBefore(Cursor other) {
-            return key != null && other.key != null && key.compareTo(other.key) < 0;
+        Key key() {
+            return Objects.requireNonNull(key);
         }
 
         void advance() {

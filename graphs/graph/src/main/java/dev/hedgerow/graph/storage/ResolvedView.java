@@ -8,10 +8,10 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Reader.Entry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /**
  * A resolved address: a branch, and the timestamp up to which it is read.
@@ -45,10 +45,7 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
         }
         CommitTimestamp horizon = GraphKeys.scope(now, graph).horizon();
         boolean beforeFork =
-                branch.ancestors().stream()
-                        .findFirst()
-                        .filter(f -> f.upTo().isAfter(at))
-                        .isPresent();
+                branch.fork().filter(fork -> fork.base().upTo().isAfter(at)).isPresent();
         if (!horizon.isAfter(at) || beforeFork) {
             return this;
         }
@@ -80,7 +77,7 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
             case ViewAddress.AtTimestamp at ->
                     new ResolvedView(
                             BranchRecord.readable(now, graph, at.branch()),
-                            BranchRecord.min(at.timestamp(), now.stamp()));
+                            at.timestamp().min(now.stamp()));
         };
     }
 
@@ -93,7 +90,7 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
                     "%s is in the future: it is %s now"
                             .formatted(time, present.truncatedTo(ChronoUnit.SECONDS)));
         }
-        return BranchRecord.min(CommitTimestamp.endOf(time), now.stamp());
+        return CommitTimestamp.endOf(time).min(now.stamp());
     }
 
     /** Fails for a time before the graph was created. Its first commit is that of main. */
@@ -116,37 +113,22 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
     public static BranchRecord branchOf(Reader now, GraphId graph, CommitTimestamp commit) {
         if (!commit.isAfter(now.stamp())) {
             var main = BranchRecord.read(now, graph, Branch.MAIN);
-            if (has(now, graph, main, commit)) {
+            if (now.get(new BranchKeys(graph, main.number()).commit(commit)).isPresent()) {
                 return main;
             }
-            for (Entry entry : now.stream(GraphKeys.branches(graph))) {
-                String name = entry.key().tuple().string(2);
-                var branch = BranchRecord.decode(name, entry.tuple());
-                if (has(now, graph, branch, commit)) {
-                    return branch;
-                }
-            }
-            for (Entry entry : now.stream(GraphKeys.detachedBranches(graph))) {
-                var branch = BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
-                if (has(now, graph, branch, commit) && isInherited(now, graph, branch, commit)) {
-                    return branch;
-                }
+            Optional<BranchRecord> branch =
+                    now.get(GraphKeys.commitBranch(graph, commit))
+                            .flatMap(entry ->
+                                    RetainedBranches.find(now, graph, entry.tuple().number(0)))
+                            .filter(each ->
+                                    RetainedBranches.isInherited(
+                                            now, graph, each.number(), commit));
+            if (branch.isPresent()) {
+                return branch.get();
             }
         }
         throw HedgerowException.of(
                 Failure.COMMIT_NOT_FOUND,
                 "The graph has no commit %s, or its branch was deleted".formatted(commit));
-    }
-
-    private static boolean isInherited(
-            Reader now, GraphId graph, BranchRecord branch, CommitTimestamp commit) {
-        return BranchRecord.named(now, graph).stream()
-                .flatMap(each -> each.ancestors().stream())
-                .anyMatch(each -> each.branch() == branch.number() && !commit.isAfter(each.upTo()));
-    }
-
-    private static boolean has(
-            Reader now, GraphId graph, BranchRecord branch, CommitTimestamp commit) {
-        return now.get(new BranchKeys(graph, branch.number()).commit(commit)).isPresent();
     }
 }

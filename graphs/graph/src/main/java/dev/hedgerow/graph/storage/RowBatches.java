@@ -42,7 +42,7 @@ public final class RowBatches implements EntryBatches {
     }
 
     private static Reader newest(BranchOverlay branchOverlay) {
-        return branchOverlay.layers().getFirst().reader();
+        return branchOverlay.top().reader();
     }
 
     @Override

@@ -41,8 +41,7 @@ public final class ChangeSetCommit {
         if (!hasSource) {
             return;
         }
-        Ownership owned =
-                Ownership.of(branchOverlay.layers().getFirst().reader(), branchOverlay.space());
+        Ownership owned = Ownership.of(branchOverlay.top().reader(), branchOverlay.space());
         for (ChangeSet.StagedEntity entry : changeSet.all()) {
             owned.check(
                             rowMapper.of(entry.ref()).type(),

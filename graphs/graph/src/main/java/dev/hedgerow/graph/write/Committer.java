@@ -224,7 +224,7 @@ public final class Committer {
         Optional<CommitTimestamp> unchanged =
                 counts.total() > 0
                         ? Optional.empty()
-                        : Optional.of(BranchOverlay.snapshot(graphContext.id(), branch, tx).head());
+                        : Optional.of(BranchOverlay.snapshot(graphContext, branch, tx).head());
         tx.setIdempotentResult(new IdempotencyRecord(request.digest(), counts, unchanged).encode());
         return new Result(counts, unchanged);
     }
@@ -242,7 +242,7 @@ public final class Committer {
         Premises premises =
                 ReadCheck.premises(
                         tx,
-                        graphContext.id(),
+                        graphContext,
                         branch,
                         graphContext.rows(branch),
                         request.reads().get(),
@@ -255,10 +255,10 @@ public final class Committer {
 
     private BranchOverlay layers(Transaction tx, BranchRecord branch, TypedRows typed) {
         if (typed.list().size() <= COARSE_ROWS) {
-            return BranchOverlay.of(graphContext.id(), branch, tx);
+            return BranchOverlay.of(graphContext, branch, tx);
         }
         new BranchKeys(graphContext.id(), branch.number()).rows().forEach(tx::addReadConflict);
-        return BranchOverlay.snapshot(graphContext.id(), branch, tx);
+        return BranchOverlay.snapshot(graphContext, branch, tx);
     }
 
     private void checkHead(
@@ -271,7 +271,7 @@ public final class Committer {
             var rowMapper = graphContext.rows(branch.schemaVersion());
             List<String> keys =
                     History.changedSince(
-                                    BranchOverlay.snapshot(graphContext.id(), branch, tx),
+                                    BranchOverlay.snapshot(graphContext, branch, tx),
                                     requested,
                                     CONFLICT_KEYS_MAX)
                             .stream()

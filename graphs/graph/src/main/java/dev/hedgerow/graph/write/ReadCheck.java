@@ -8,12 +8,12 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
+import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -88,7 +88,7 @@ public final class ReadCheck {
      */
     public static void check(
             Transaction tx,
-            GraphId graph,
+            GraphContext graph,
             BranchRecord branch,
             RowMapper rowMapper,
             ReadSet reads) {
@@ -102,7 +102,7 @@ public final class ReadCheck {
      */
     static Premises premises(
             Transaction tx,
-            GraphId graph,
+            GraphContext graph,
             BranchRecord branch,
             RowMapper rowMapper,
             ReadSet reads,
@@ -114,7 +114,7 @@ public final class ReadCheck {
                         depend.accept(ref);
                     }
                 };
-        var space = new BranchKeys(graph, branch.number());
+        var space = new BranchKeys(graph.id(), branch.number());
         if (reads.size() > CONFLICTS_MAX) {
             space.rows().forEach(tx::addReadConflict);
         } else {
@@ -123,7 +123,7 @@ public final class ReadCheck {
         BranchOverlay now = BranchOverlay.snapshot(graph, branch, tx);
         if (branch.created().isAfter(check.at)
                 && !now.head().equals(check.at)
-                && now.get(keys -> keys.commit(check.at)).isEmpty()) {
+                && now.logEntry(check.at).isEmpty()) {
             // the statement read a deleted branch of the same name
             throw new WriteRejected(new WriteOutcome.Conflict(now.head(), List.of(), true));
         }
@@ -150,8 +150,7 @@ public final class ReadCheck {
                     new WriteOutcome.Conflict(now.head(), List.copyOf(changed), true));
         }
         // retention removes the oldest entries of the log first
-        boolean isComplete =
-                since.size() < CHANGED_MAX && now.get(keys -> keys.commit(check.at)).isPresent();
+        boolean isComplete = since.size() < CHANGED_MAX && now.logEntry(check.at).isPresent();
         return isComplete ? new Premises(dependOnce, since, check::hasAllEdges) : Premises.NONE;
     }
 

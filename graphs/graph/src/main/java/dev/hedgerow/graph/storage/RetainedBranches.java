@@ -1,0 +1,93 @@
+package dev.hedgerow.graph.storage;
+
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Segment;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the named and detached branches and the tags by their numbers, and their successors. */
+public final class RetainedBranches {
+    private RetainedBranches() {}
+
+    /** Empty for a branch that was dropped. */
+    public static Optional<BranchRecord> find(Reader reader, GraphId graph, long number) {
+        Optional<String> name =
+                number == BranchRecord.MAIN
+                        ? Optional.of(Branch.MAIN)
+                        : reader.get(GraphKeys.retainedBranch(graph, number))
+                                .map(entry -> entry.tuple().string(0));
+        return name.flatMap(each ->
+                BranchRecord.findReadable(reader, graph, each)
+                        .filter(found -> found.number() == number)
+                        .or(() -> detached(reader, graph, number)));
+    }
+
+    /** The branch, if it was deleted and is not dropped. */
+    public static Optional<BranchRecord> detached(Reader reader, GraphId graph, long number) {
+        return reader.get(GraphKeys.detachedBranch(graph, number))
+                .map(entry -> BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1)));
+    }
+
+    /**
+     * The numbers of the forks of a branch, and of those that have merged it. Main has no record of
+     * its successors, so all branches stand for them.
+     *
+     * @param from the smallest number of interest
+     */
+    public static List<Long> successors(Reader reader, GraphId graph, long number, long from) {
+        var space = new BranchKeys(graph, number);
+        KeyRange range =
+                number == BranchRecord.MAIN
+                        ? GraphKeys.retainedBranches(graph)
+                                .startingAt(GraphKeys.retainedBranch(graph, from))
+                        : space.successors().startingAt(space.successor(from));
+        return numbers(reader, range);
+    }
+
+    /** The numbers with which the keys of a range end. */
+    public static List<Long> numbers(Reader reader, KeyRange range) {
+        var numbers = new ArrayList<Long>();
+        for (Entry entry : reader.stream(range)) {
+            var key = entry.key().tuple();
+            numbers.add(key.number(key.size() - 1));
+        }
+        return numbers;
+    }
+
+    /** The retained branches and tags whose base is this branch, from a number on. */
+    public static List<BranchRecord> forks(Reader reader, GraphId graph, long number, long from) {
+        return successors(reader, graph, number, from).stream()
+                .flatMap(each -> find(reader, graph, each).stream())
+                .filter(each -> each.isForkOf(number))
+                .toList();
+    }
+
+    /** Whether the branch of a segment still has its name. */
+    public static boolean isNamed(Reader reader, GraphId graph, Segment segment) {
+        return BranchRecord.find(reader, graph, segment.name())
+                .filter(named -> named.number() == segment.branch())
+                .isPresent();
+    }
+
+    /** Whether a commit of a retained branch is in the lineage of a named branch or a tag. */
+    static boolean isInherited(Reader now, GraphId graph, long number, CommitTimestamp commit) {
+        var open = new ArrayDeque<>(List.of(number));
+        while (!open.isEmpty()) {
+            long next = open.poll();
+            if (detached(now, graph, next).isEmpty()) {
+                return true;
+            }
+            forks(now, graph, next, 0).stream()
+                    .filter(each -> !commit.isAfter(each.fork().orElseThrow().base().upTo()))
+                    .forEach(each -> open.add(each.number()));
+        }
+        return false;
+    }
+}
