@@ -347,7 +347,7 @@ final class BranchTreeTest {
 
     /** More rows than a summary takes of one layer. */
     private Row[] crowd() {
-        return IntStream.rangeClosed(0, 10_000)
+        return IntStream.rangeClosed(0, 5_000)
                 .mapToObj(i -> test.node(RowOperation.DEFAULT, "Dog", "chip", i))
                 .toArray(Row[]::new);
     }
@@ -364,7 +364,7 @@ final class BranchTreeTest {
             case 0 -> test.noPerson(one);
             case 1 -> test.forgets(one, other);
             case 2, 3, 4 -> test.knows(one, other);
-            case 5 -> test.edge(RowOperation.DEFAULT, "Owns", one, random.nextInt(5));
+            case 5 -> test.edge(RowOperation.DEFAULT, "Owns", one, 1_200 * random.nextInt(6));
             default -> test.person(one, "mail", name(random.nextInt(40)), "age", random.nextInt(5));
         };
     }

@@ -252,6 +252,11 @@ public final class BranchKeys {
         return KeyRange.prefix(GraphKeys.GRAPH, root);
     }
 
+    /** All keys of the branch except its log entries and their chunks. */
+    List<KeyRange> withoutLog() {
+        return List.of(all().before(chunks().from()), all().startingAt(log().to()));
+    }
+
     /** The same key on this branch, for a key of another branch. */
     public Key rebased(Key other) {
         return prefix.with(other, GraphKeys.BRANCH_DEPTH);

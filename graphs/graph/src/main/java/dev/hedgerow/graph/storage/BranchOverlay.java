@@ -162,60 +162,48 @@ public final class BranchOverlay {
     }
 
     private Candidates ancestorsWith(Function<BranchKeys, Key> key, int depthMin) {
-        return new Candidates(main -> Optional.of(Probe.of(main, key.apply(main))), depthMin);
+        return new Candidates(space -> Probe.of(space, key.apply(space)), depthMin);
     }
 
     /** The ancestors that can have a key or prefix, topmost first. */
     private final class Candidates {
-        private final Function<BranchKeys, Optional<Probe>> sought;
         private final int depthMin;
-        private Optional<Probe> probe = Optional.empty();
+        private final Optional<Probe> probe;
         private @Nullable Segment at = lineage.base();
 
-        /** One bit for each of the next segments, set if it has to be read. */
-        private int read = KeySummary.ALL;
+        /** One bit for each of the next segments of a run, set if it has to be read. */
+        private int run;
 
         Candidates(Function<BranchKeys, Optional<Probe>> sought, int depthMin) {
             this.depthMin = depthMin;
-            this.sought = sought;
+            probe = lineage.depth() > Segment.RUN ? sought.apply(space()) : Optional.empty();
         }
 
         @Nullable Layer next() {
             while (at != null && at.depth() >= depthMin) {
                 Segment segment = at;
-                if (segment.depth() % Segment.RUN == 0) {
-                    // The base has no summary, since each of its forks sees it at another
-                    // timestamp.
-                    boolean isSummarized =
-                            segment.depth() > 0 && segment.depth() < lineage.depth() - 1;
-                    read = isSummarized ? summarized(segment) : KeySummary.ALL;
-                }
-                boolean isRead = (read & 1) != 0;
-                read >>= 1;
-                at = read == 0 ? segment.nextRun() : segment.base();
-                if (isRead) {
+                // The base has no summary, since each of its forks sees it at another timestamp.
+                boolean isSummarized = segment.depth() > 0 && segment.depth() < lineage.depth() - 1;
+                boolean isInRun = run != 0 || (isSummarized && segment.depth() % Segment.RUN == 0);
+                int layers =
+                        run != 0
+                                ? run
+                                : isSummarized ? summarized(segment, isInRun ? Segment.RUN : 1) : 1;
+                run = isInRun ? layers >> 1 : 0;
+                at = isInRun && run == 0 ? segment.nextRun() : segment.base();
+                if ((layers & 1) != 0) {
                     return layer(segment);
                 }
             }
             return null;
         }
 
-        private int summarized(Segment first) {
-            if (probe.isEmpty()) {
-                probe = sought.apply(new BranchKeys(context.id(), BranchRecord.MAIN));
-            }
-            return probe.map(each ->
+        private int summarized(Segment first, int layers) {
+            return probe.flatMap(each ->
                             context.summaries()
-                                    .layers(
-                                            context.id(),
-                                            first,
-                                            each,
-                                            () -> KeySummary.of(each.table(), run(first))))
+                                    .of(context.id(), first, layers, BranchOverlay.this::layer)
+                                    .map(summary -> summary.layers(each)))
                     .orElse(KeySummary.ALL);
-        }
-
-        private List<Layer> run(Segment first) {
-            return first.downwards().limit(Segment.RUN).map(BranchOverlay.this::layer).toList();
         }
 
         /** The branch itself, and all of them. */
@@ -237,7 +225,7 @@ public final class BranchOverlay {
     public Iterable<Entry> scan(Function<BranchKeys, KeyRange> range, int page) {
         return () ->
                 new OverlayScan(
-                        new Candidates(main -> Probe.of(main, range.apply(main)), 0).withTop(),
+                        new Candidates(space -> Probe.of(space, range.apply(space)), 0).withTop(),
                         range,
                         page);
     }

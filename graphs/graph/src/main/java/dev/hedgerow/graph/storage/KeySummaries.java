@@ -3,16 +3,17 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.store.Key;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
- * The {@linkplain KeySummary summaries} in a node's memory. The first read that needs one builds
- * it. Thread-safe.
+ * The {@linkplain KeySummary summaries} in a node's memory, of single ancestors and of runs. The
+ * first read that needs one builds it, so each new branch of a chain pays for one ancestor.
+ * Thread-safe.
  *
  * <p>A read passes all runs of its lineage, so under LRU a lineage that is too large would build
  * every summary again for each key. When the memory is full, only summaries that were not used for
@@ -23,13 +24,17 @@ public final class KeySummaries {
 
     private final Clock clock;
     private final long bytesMax;
-    private final Map<Run, Kept> kept = new ConcurrentHashMap<>();
+    private final Map<Span, Kept> kept = new ConcurrentHashMap<>();
     private long bytes;
     private long swept;
     private long erasures;
 
     /** The first segment is named by its fields, so that the key does not hold its lineage. */
-    private record Run(GraphId graph, long branch, long upTo, Key table) {}
+    private record Span(GraphId graph, long branch, long upTo, int layers) {
+        Span(GraphId graph, Segment first, int layers) {
+            this(graph, first.branch(), first.upTo().value(), layers);
+        }
+    }
 
     private static final class Kept {
         private final KeySummary summary;
@@ -46,30 +51,45 @@ public final class KeySummaries {
         swept = clock.nanos();
     }
 
-    /** See {@link KeySummary#layers}. */
-    int layers(GraphId graph, Segment first, KeySummary.Probe probe, Supplier<KeySummary> build) {
-        var run = new Run(graph, first.branch(), first.upTo().value(), probe.table());
-        Kept known = kept.get(run);
+    /**
+     * The summary of some consecutive segments; empty if there is no room for it.
+     *
+     * @param layers 1, or {@link Segment#RUN}
+     */
+    Optional<KeySummary> of(
+            GraphId graph, Segment first, int layers, Function<Segment, Layer> open) {
+        var span = new Span(graph, first, layers);
+        Kept known = kept.get(span);
         if (known != null) {
             if (!known.isUsed) {
                 known.isUsed = true;
             }
-            return known.summary.layers(probe);
+            return Optional.of(known.summary);
         }
         long begun;
         synchronized (this) {
             if (!hasRoom()) {
-                return KeySummary.ALL;
+                return Optional.empty();
             }
             begun = erasures;
         }
-        KeySummary built = build.get();
+        KeySummary built =
+                KeySummary.of(
+                        first.downwards()
+                                .limit(layers)
+                                .map(each -> {
+                                    Kept single = kept.get(new Span(graph, each, 1));
+                                    return single == null
+                                            ? KeySummary.of(open.apply(each))
+                                            : single.summary;
+                                })
+                                .toList());
         synchronized (this) {
-            if (begun == erasures && kept.putIfAbsent(run, new Kept(built)) == null) {
+            if (begun == erasures && kept.putIfAbsent(span, new Kept(built)) == null) {
                 bytes += built.bytes();
             }
         }
-        return built.layers(probe);
+        return Optional.of(built);
     }
 
     /** Sweeps as the CLOCK algorithm does (Corbató, 1968). */
@@ -88,7 +108,7 @@ public final class KeySummaries {
         remove(each -> each.getKey().graph().equals(graph));
     }
 
-    private void remove(Predicate<Map.Entry<Run, Kept>> condition) {
+    private void remove(Predicate<Map.Entry<Span, Kept>> condition) {
         kept.entrySet().removeIf(condition);
         bytes = kept.values().stream().mapToLong(each -> each.summary.bytes()).sum();
     }
