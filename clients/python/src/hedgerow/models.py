@@ -163,7 +163,7 @@ class NodeChange:
     message: str
     #: The change of the node
     changes: tuple[Change, ...]
-    #: For a merge, the changes on other branches that it contains, newest first
+    #: For a merge, up to 20 changes on other branches that it contains, newest first
     merged: tuple[NodeChange, ...]
 
 

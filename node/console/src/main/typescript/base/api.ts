@@ -1580,8 +1580,10 @@ export interface NodeChange {
     message: string;
     /** The change of the node */
     changes: Change[];
-    /** For a merge, the changes on other branches that it contains, newest first */
+    /** For a merge, up to 20 changes on other branches that it contains, newest first */
     merged: NodeChange[];
+    /** Whether it contains more */
+    mergedTruncated: boolean;
 }
 
 /** A page of commits that changed one node, newest first, each with this change. */

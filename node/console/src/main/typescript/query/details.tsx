@@ -158,6 +158,7 @@ function HistoryEntry({ entry }: { entry: NodeChange }) {
                     {entry.merged.map((each) => (
                         <HistoryEntry key={each.commit} entry={each} />
                     ))}
+                    {entry.mergedTruncated && <li>… and older changes</li>}
                 </ol>
             )}
         </li>

@@ -7,7 +7,7 @@ package dev.hedgerow.kernel;
  */
 public enum HeapBudget {
     /** Versions of graphs, their search indexes, and the results of merge previews. */
-    GRAPHS(32),
+    GRAPHS(33),
     /** Which ancestors of deep branches have which keys. */
     LAYERS(1),
     /** The rows of queries, transactions, loads, merges and imports, and projections. */
@@ -15,7 +15,7 @@ public enum HeapBudget {
     /** The bodies and responses of REST and MCP, and the messages of Bolt. */
     BODIES(16),
     /** The groups of the reviews that were read last. */
-    REVIEWS(4),
+    REVIEWS(3),
     /** The requests and responses of the DynamoDB API. */
     TABLES(4),
     /** The responses that tools of MCP select from. */

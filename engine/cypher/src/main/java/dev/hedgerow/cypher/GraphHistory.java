@@ -147,8 +147,14 @@ public interface GraphHistory {
      *
      * @param isComplete false if the state before it is older than the retention
      * @param merged for a merge, the commits on other branches that made the change, newest first
+     * @param isMergedTruncated whether there are more of those
      */
-    record Revision(Commit commit, Change change, boolean isComplete, List<Commit> merged) {}
+    record Revision(
+            Commit commit,
+            Change change,
+            boolean isComplete,
+            List<Commit> merged,
+            boolean isMergedTruncated) {}
 
     /**
      * @param head the commit that its readers see

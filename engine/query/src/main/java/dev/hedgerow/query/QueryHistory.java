@@ -362,7 +362,8 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 stored.complete(),
                                 stored.merged().stream()
                                         .map(each -> commit(each.commit()))
-                                        .toList()));
+                                        .toList(),
+                                stored.mergedTruncated()));
     }
 
     private Optional<CommitTimestamp> before(Optional<Commit> last) {

@@ -266,7 +266,8 @@ public final class History {
      *
      * @param branch the branch of the commit
      * @param changes the change of the node
-     * @param merged for a merge, the changes on other branches that it contains, newest first
+     * @param merged for a merge, up to 20 changes on other branches that it contains, newest first
+     * @param mergedTruncated whether it contains more
      */
     public record NodeChange(
             String commit,
@@ -275,7 +276,8 @@ public final class History {
             String actor,
             String message,
             List<Change> changes,
-            List<NodeChange> merged) {}
+            List<NodeChange> merged,
+            boolean mergedTruncated) {}
 
     /** One commit of a feed, with its changed rows. */
     public record Delta(

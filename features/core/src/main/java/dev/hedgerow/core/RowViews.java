@@ -152,7 +152,8 @@ public final class RowViews {
                 change.commit().actor(),
                 change.commit().message(),
                 changes(List.of(change.change())),
-                change.merged().stream().map(RowViews::nodeChange).toList());
+                change.merged().stream().map(RowViews::nodeChange).toList(),
+                change.mergedTruncated());
     }
 
     private static History.Change change(Change.OfNode change, Optional<ChangeView> view) {

@@ -52,10 +52,25 @@ public record Commit(
      * @param complete false if the store no longer keeps its previous state
      * @param merged for a merge, the changes on other branches that it contains, newest first. The
      *     list is empty if the store no longer keeps them.
+     * @param mergedTruncated whether the merge contains more than these, which are {@link
+     *     #MERGED_MAX}
      */
-    public record Revision(Commit commit, Change change, boolean complete, List<Revision> merged) {
+    public record Revision(
+            Commit commit,
+            Change change,
+            boolean complete,
+            List<Revision> merged,
+            boolean mergedTruncated) {
+        /** The maximum number of changes that are listed for one merge. */
+        public static final int MERGED_MAX = 20;
+
         public Revision {
             merged = List.copyOf(merged);
+        }
+
+        /** A change without what it has merged. */
+        public Revision(Commit commit, Change change, boolean complete) {
+            this(commit, change, complete, List.of(), false);
         }
     }
 

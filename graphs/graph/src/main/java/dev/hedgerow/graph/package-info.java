@@ -17,9 +17,10 @@
  * IndexBackfill} fills new indexes. Until an index is complete, {@code Finder} reads all rows.
  *
  * <p>A branch is a fork point and a copy-on-write overlay ({@code BranchOverlay}): a read looks in
- * the branch, then in its ancestors as of the fork points. A merge ({@code MergeBase}, {@code
- * MergePlan}, {@code ThreeWayMerge}) reads only keys that the log lists as changed. A merge that
- * does not fit into a transaction uses a bulk load ({@code BulkMerge}), as a large load does.
+ * the branch, then in its ancestors as of the fork points, of which {@code KeySummaries} let it
+ * skip most. A merge ({@code MergeBase}, {@code MergePlan}, {@code ThreeWayMerge}) reads only keys
+ * that the log lists as changed. A merge that does not fit into a transaction uses a bulk load
+ * ({@code BulkMerge}), as a large load does.
  *
  * <p>Subspace 18, format 1. Types, properties and constraints are stored by number. The number of a
  * branch is never reused, and main is 0. The key of a node is a tuple of its key properties, or its
@@ -34,13 +35,16 @@
  * graph 'v' version                          schema, as {@code Schemas.encode}
  * graph 'vp' version                         the versions from which it was made: one, or two merged
  * graph 'b' name                             number, schema version, actor, created,
- *                                            (ancestor's number, its name, up to which stamp …),
+ *                                            (base, parent) as (number, name, up to which stamp); () for main,
  *                                            whether it is protected, allows self-merges, is private,
  *                                            pending schema version or 0, optionally: has a source, approvals, admits its creator
  * graph 'bc'                                 number of the next branch
- * graph 'bq'                                 at the last count for a quota: that number, the branches,
- *                                            and the most of one actor
- * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
+ * graph 'bt', graph 'bt' actor               counter: named branches
+ * graph 'bn' branch                          name of a branch or tag, until it is dropped
+ * graph 'bf' branch                          base of a branch that has been forked
+ * graph 'bl' stamp                           branch of a commit that was not made on main
+ * graph 'bw' branch                          empty: a detached branch that may be dropped
+ * graph 'bk' branch                          name and row of a deleted branch that a fork or merge can need
  * graph 'bd' branch                          a dropped branch whose rows are yet to be removed: the
  *                                            stamp up to which its versions stay
  * graph 'bm' holder branch                   the same stamp, while only the holder's history reads it
@@ -73,7 +77,9 @@
  *                                            counts, changed keys or null
  * graph branch 'k' stamp chunk               changed keys of a large commit, or of a load
  * graph branch 'm' branch                    up to which stamp this one has that branch's commits by
- *                                            merges, also through others; the commit of the merge
+ *                                            merges, also through others; the commit of the merge;
+ *                                            the number of the next branch at that time
+ * graph branch 'f' branch                    name of a branch whose parent this one is
  * graph branch 'r' other                     nothing: the other branch has rows that name this one
  * graph branch 's' branch                    empty: that branch is a fork of this one, or has merged it
  * </pre>

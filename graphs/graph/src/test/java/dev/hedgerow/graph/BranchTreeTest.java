@@ -111,7 +111,7 @@ final class BranchTreeTest {
     }
 
     private static void assertAtMostThreeTimes(List<Integer> large, List<Integer> small) {
-        System.out.println("reads: " + small + " and " + large);
+
         for (int i = 0; i < small.size(); i++) {
             assertThat(large.get(i))
                     .as("step %d of %s", i, small)
@@ -174,6 +174,9 @@ final class BranchTreeTest {
         assertThat(graph.history(tip, ANN, Optional.empty(), 1).getFirst().commit())
                 .extracting(Commit::id, Commit::branch)
                 .containsExactly(written, at(1));
+        assertThat(graph.history(tip, NodeKey.of("Person", "p7"), Optional.empty(), 9))
+                .extracting(each -> each.commit().branch())
+                .containsExactly(at(500), at(7));
         assertThat(
                         graph.diff(
                                         ViewAddress.MAIN,
@@ -216,6 +219,21 @@ final class BranchTreeTest {
         }
 
         assertWrittenBy(written);
+    }
+
+    @Test
+    void historySaysThatAMergeContainsMoreThanItLists() {
+        fork("dev", Branch.MAIN);
+        for (int changes : List.of(Commit.Revision.MERGED_MAX, Commit.Revision.MERGED_MAX + 1)) {
+            IntStream.range(0, changes)
+                    .forEach(i -> test.commitTo("dev", test.person("ann", "age", i + 1)));
+            merge("dev", Branch.MAIN);
+        }
+
+        assertThat(graph.history(Branch.MAIN, ANN, Optional.empty(), 2))
+                .allMatch(each -> each.merged().size() == Commit.Revision.MERGED_MAX)
+                .extracting(Commit.Revision::mergedTruncated)
+                .containsExactly(true, false);
     }
 
     /**

@@ -109,6 +109,12 @@ public final class HistoryCommands {
             }
         }
         table.print(session.terminal());
+        history.commits().stream()
+                .filter(History.NodeChange::mergedTruncated)
+                .forEach(merge ->
+                        session.print(
+                                "The merge %s contains older changes than the %d shown."
+                                        .formatted(merge.commit(), merge.merged().size())));
         if (history.next().isPresent()) {
             session.print("… and older changes; -n shows more");
         } else if (!history.complete()) {

@@ -61,8 +61,8 @@ final class VersionProcedures {
                                 + COMMIT
                                 + ", "
                                 + CHANGE
-                                + ", merged: LIST",
-                        "The changes of a node, a relationship or an element id, newest first. For a merge, `merged` has the commits that made the change.",
+                                + ", merged: LIST, mergedTruncated: BOOLEAN",
+                        "The changes of a node, a relationship or an element id, newest first. For a merge, `merged` has up to 20 commits that made the change, and `mergedTruncated` says whether there are more.",
                         VersionProcedures::history),
                 Procedure.reading(
                         "hedgerow.log() YIELD " + COMMIT,
@@ -151,6 +151,7 @@ final class VersionProcedures {
                     var row = new ArrayList<>(cells(commit(each.commit()).toArray()));
                     row.addAll(change(call, each.change(), each.isComplete()));
                     row.add(() -> each.merged().stream().map(commit -> map(call, commit)).toList());
+                    row.add(each::isMergedTruncated);
                     return row;
                 });
     }

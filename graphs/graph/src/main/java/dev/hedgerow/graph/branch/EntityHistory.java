@@ -11,6 +11,7 @@ import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.merge.VersionVector;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -34,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of one node or edge. A row has the commit that wrote it, so the state before it is
- * read just before that commit. Only a deletion has no row, and is searched in the log. A schema
- * change that gives it a default, or converts, renames or drops a value, is a change too.
+ * read just before that commit. Only a deletion on main leaves no tombstone, and is searched in the
+ * log. A schema change that gives it a default, or converts, renames or drops a value, is a change
+ * too.
  *
  * <p>A merge writes the rows of the merged branch again. The changes that it contains are those on
  * the merged branch which the target did not contain before it.
@@ -46,8 +48,8 @@ public final class EntityHistory {
 
     private static final int PAGE = 500;
 
-    /** Most changes that are listed for one merge. */
-    private static final int MERGED_MAX = 20;
+    /** One more than is listed for a merge shows that the list is truncated. */
+    private static final int MERGED_READ = Revision.MERGED_MAX + 1;
 
     private final GraphContext graphContext;
 
@@ -67,7 +69,13 @@ public final class EntityHistory {
         var changes = new ArrayList<Revision>();
         for (Revision change : new Walk(timeline, key, _ -> false).before(before, limit)) {
             List<Revision> merged = merged(new Step(timeline, change, VersionVector.none()), key);
-            changes.add(new Revision(change.commit(), change.change(), change.complete(), merged));
+            changes.add(
+                    new Revision(
+                            change.commit(),
+                            change.change(),
+                            change.complete(),
+                            merged.stream().limit(Revision.MERGED_MAX).toList(),
+                            merged.size() > Revision.MERGED_MAX));
         }
         return changes;
     }
@@ -83,7 +91,7 @@ public final class EntityHistory {
     private List<Revision> merged(Step merge, Subject key) {
         var changes = new ArrayList<Revision>();
         var open = new ArrayDeque<>(brought(merge, key).orElse(List.of()));
-        while (!open.isEmpty() && changes.size() < MERGED_MAX) {
+        while (!open.isEmpty() && changes.size() < MERGED_READ) {
             Step next = open.pop();
             brought(next, key)
                     .ifPresentOrElse(
@@ -114,7 +122,7 @@ public final class EntityHistory {
                             !commit.id().isAfter(contained.of(lineage.asOf(commit.id()).branch()));
             return Optional.of(
                     new Walk(timeline, key, isKnown)
-                            .before(Optional.of(parent.get().next()), MERGED_MAX).stream()
+                            .before(Optional.of(parent.get().next()), MERGED_READ).stream()
                                     .map(each -> new Step(timeline, each, contained))
                                     .toList());
         } catch (HedgerowException e) {
@@ -177,7 +185,10 @@ public final class EntityHistory {
          */
         record Present(Row row, Commit changed) implements State {}
 
-        record Absent() implements State {}
+        /**
+         * @param until no later commit has deleted it
+         */
+        record Absent(CommitTimestamp until) implements State {}
 
         /** The store no longer keeps the time. */
         record Gone() implements State {}
@@ -217,8 +228,8 @@ public final class EntityHistory {
                             changes.add(written(commit, row, state));
                         }
                     }
-                    case State.Absent _ -> {
-                        Deletion deletion = deletion(at);
+                    case State.Absent(CommitTimestamp until) -> {
+                        Deletion deletion = deletion(until);
                         if (deletion == null) {
                             return changes;
                         }
@@ -237,7 +248,7 @@ public final class EntityHistory {
                             before instanceof State.Present(Row old, _) ? old.entity() : null,
                             row.entity());
             if (!(before instanceof State.Gone)) {
-                return new Revision(commit, change, true, List.of());
+                return new Revision(commit, change, true);
             }
             Change updated =
                     switch (change) {
@@ -254,7 +265,7 @@ public final class EntityHistory {
                                         edge.before(),
                                         edge.after());
                     };
-            return new Revision(commit, updated, false, List.of());
+            return new Revision(commit, updated, false);
         }
 
         private static boolean readsAlike(State before, Row row) {
@@ -273,17 +284,17 @@ public final class EntityHistory {
                 var rows = graphContext.rows(open.branch().schemaVersion());
                 Optional<EntityKey> then = key.in(rows.schema());
                 if (then.isEmpty()) {
-                    return new State.Absent();
+                    return new State.Absent(at);
                 }
                 var ref = new KeyParser(rows).ref(then.get());
-                return open.layers()
-                        .get(space -> space.row(ref))
+                Optional<Entry> stored = open.layers().topmost(space -> space.row(ref));
+                return stored.filter(Layer::isRow)
                         .map(entry -> Row.of(rows, ref, entry))
                         .<State>map(row ->
                                 new State.Present(
                                         row,
                                         History.lastChange(graphContext, open, ref, row.version())))
-                        .orElseGet(State.Absent::new);
+                        .orElseGet(() -> new State.Absent(stored.map(Entry::stamp).orElse(at)));
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.HISTORY_GONE) {
                     return new State.Gone();
@@ -311,8 +322,7 @@ public final class EntityHistory {
                     switch (read(previous(commit.id()))) {
                         case State.Present present -> {
                             Change change = Change.between(present.row().entity(), null);
-                            return new Deletion(
-                                    new Revision(commit, change, true, List.of()), present);
+                            return new Deletion(new Revision(commit, change, true), present);
                         }
                         case State.Gone _ -> {
                             return null;

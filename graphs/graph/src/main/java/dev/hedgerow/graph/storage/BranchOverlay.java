@@ -26,9 +26,8 @@ import org.jspecify.annotations.Nullable;
  * like the layers of a union file system. A tombstone, an entry with an empty value, hides the rows
  * below it.
  *
- * <p>A read looks in the nearest ancestors one by one. Below them, a {@link KeySummary} for each
- * run of ancestors says which have the key, so depth adds no reads (decision 0138). Not
- * thread-safe.
+ * <p>A read of a shallow branch looks in each ancestor. In a deep one, {@link KeySummaries} say
+ * which ancestors have the key, so depth adds no reads (decision 0138). Not thread-safe.
  */
 @SuppressWarnings("MutablePublicArray") // a value of the store, which is never modified
 public final class BranchOverlay {

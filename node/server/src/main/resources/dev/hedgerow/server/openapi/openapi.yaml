@@ -3695,7 +3695,7 @@ components:
     NodeChange:
       description: "A commit that changed a node."
       type: object
-      required: [commit, branch, at, actor, message, changes, merged]
+      required: [commit, branch, at, actor, message, changes, merged, mergedTruncated]
       properties:
         commit: {type: string}
         branch: {type: string, description: "The branch of the commit"}
@@ -3703,7 +3703,8 @@ components:
         actor: {type: string}
         message: {type: string}
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The change of the node"}
-        merged: {type: array, items: {$ref: "#/components/schemas/NodeChange"}, description: "For a merge, the changes on other branches that it contains, newest first"}
+        merged: {type: array, items: {$ref: "#/components/schemas/NodeChange"}, description: "For a merge, up to 20 changes on other branches that it contains, newest first"}
+        mergedTruncated: {type: boolean, description: "Whether it contains more"}
     NodeHistory:
       description: "A page of commits that changed one node, newest first, each with this change."
       type: object
