@@ -28,7 +28,6 @@ import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -403,22 +402,28 @@ class GraphTransactionTest {
     @Test
     void lockOrderIsThatOfTheHashes() {
         auto("UNWIND range(1, 10) AS k CREATE (:Item {k: k, n: 0})");
-        var held = new HashSet<Integer>();
-        for (String order : List.of("ASC", "DESC")) {
-            Future<String> waiter;
-            try (var holder = begin()) {
-                run(holder, "MATCH (i:Item {k: 3}) SET i.n = 1");
-                waiter =
-                        blocked(() ->
-                                auto(
-                                        "MATCH (i:Item) WITH i ORDER BY i.k %s SET i.x = 1"
-                                                .formatted(order)));
-                held.add(queries.transactions().locks());
-            }
-            assertThat(waiter).succeedsWithin(Duration.ofSeconds(30));
-        }
+        List<Integer> held =
+                IntStream.rangeClosed(1, 10).mapToObj(k -> locksWhileWaitingFor(k, "ASC")).toList();
 
-        assertThat(held).hasSize(1);
+        // The rows are in the table in the order of their keys.
+        assertThat(held).doesNotHaveDuplicates().isNotEqualTo(held.stream().sorted().toList());
+        assertThat(locksWhileWaitingFor(3, "DESC")).isEqualTo(held.get(2));
+    }
+
+    private int locksWhileWaitingFor(int key, String order) {
+        Future<String> waiter;
+        int held;
+        try (var holder = begin()) {
+            run(holder, "MATCH (i:Item {k: %d}) SET i.n = 1".formatted(key));
+            waiter =
+                    blocked(() ->
+                            auto(
+                                    "MATCH (i:Item) WITH i ORDER BY i.k %s SET i.x = 1"
+                                            .formatted(order)));
+            held = queries.transactions().locks();
+        }
+        assertThat(waiter).succeedsWithin(Duration.ofSeconds(30));
+        return held;
     }
 
     @Test

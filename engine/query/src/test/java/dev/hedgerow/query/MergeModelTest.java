@@ -8,7 +8,6 @@ import static dev.hedgerow.query.ModelMerge.dispute;
 import static dev.hedgerow.query.ModelMerge.lost;
 import static dev.hedgerow.query.ModelMerge.merged;
 import static dev.hedgerow.query.ModelMerge.settle;
-import static dev.hedgerow.query.ModelMerge.visible;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.columns.CypherExpressions;
@@ -16,7 +15,6 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.LoadRequest;
@@ -27,31 +25,25 @@ import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeOutcome.UpToDate;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.ModelMerge.Version;
-import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +56,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -350,51 +341,23 @@ class MergeModelTest {
         }
 
         private void checkCopies() {
-            var dump = new ByteArrayOutputStream();
-            graphs.dump(
-                    graph,
-                    List.of(),
-                    line -> {
-                        dump.writeBytes(line);
-                        dump.write('\n');
-                    });
-            Graph copy =
-                    publish(
-                            "copy",
-                            graphs.stageDump(
-                                    new ByteArrayInputStream(dump.toByteArray()), List.of()));
+            Graph copy = ModelChecks.restored(store, graphs, graph);
             if (collected) {
                 var _ = store.collect();
             }
             Stream.of(heads, tags)
                     .forEach(named ->
                             named.forEach((name, version) ->
-                                    checkStored(copy, new ViewAddress.Head(name), version)));
+                                    ModelChecks.checkStored(
+                                            copy, new ViewAddress.Head(name), version)));
             for (Version each = head(one());
                     !collected && !each.parents().isEmpty();
                     each = each.parents().getFirst()) {
-                checkStored(copy, new ViewAddress.AtCommit(each.commit()), each);
+                ModelChecks.checkStored(copy, new ViewAddress.AtCommit(each.commit()), each);
             }
             String forked = one();
-            Graph fork =
-                    publish("fork", graphs.stageFork(graph, new ViewAddress.Head(forked), _ -> {}));
-            assertThat(
-                            queries.run(
-                                            fork,
-                                            ViewAddress.MAIN,
-                                            request(
-                                                    "MATCH (p:P) RETURN properties(p) ORDER BY p.name"))
-                                    .rows())
-                    .<Object>map(row -> row.getFirst())
-                    .isEqualTo(visible(head(forked)));
-        }
-
-        private Graph publish(String name, Graphs.Staged staged) {
-            try (staged) {
-                return graphs.open(
-                        store.<GraphId>transact(tx ->
-                                graphs.publish(tx, staged, "t", name, "ann", Branch.Rules.NONE)));
-            }
+            Graph fork = ModelChecks.forked(store, graphs, graph, forked);
+            ModelChecks.checkRead(queries, fork, ViewAddress.MAIN, head(forked));
         }
 
         private void delete(String branch) {
@@ -598,7 +561,7 @@ class MergeModelTest {
                                 queries,
                                 graph,
                                 new ViewAddress.Head(branch),
-                                request(cypher),
+                                ModelChecks.request(cypher),
                                 _ -> author);
             } catch (HedgerowException e) {
                 var refusedState = new Version(-1, head.commit(), List.of(head), rows, schema);
@@ -633,11 +596,6 @@ class MergeModelTest {
             return value instanceof String ? "'" + value + "'" : value.toString();
         }
 
-        private static QueryRequest request(String cypher) {
-            return new QueryRequest(
-                    cypher, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE);
-        }
-
         /** The store has the head of the branch, and Cypher reads its release. */
         private void check(String branch) {
             var address = new ViewAddress.Head(branch);
@@ -664,34 +622,11 @@ class MergeModelTest {
         }
 
         private void checkStored(ViewAddress address, Version version) {
-            checkStored(graph, address, version);
-        }
-
-        private static void checkStored(Graph of, ViewAddress address, Version version) {
-            try (GraphView view = of.view(address)) {
-                assertThat(ModelSchema.of(view.schema(), of)).isEqualTo(version.schema());
-                NodeType type = view.schema().node("P").orElseThrow();
-                var stored = new ArrayList<Object>();
-                for (Node node : view.nodes(type)) {
-                    Map<String, @Nullable Object> values = new HashMap<>(node.properties());
-                    // through an index, if there is one
-                    assertThat(view.find(type, values, Optional.empty(), 2)).containsExactly(node);
-                    values.values().removeIf(Objects::isNull);
-                    stored.add(values);
-                }
-                assertThat(stored)
-                        .as("%s", address)
-                        .isEqualTo(visible(version))
-                        .hasSize((int) view.count(type));
-            }
+            ModelChecks.checkStored(graph, address, version);
         }
 
         private void checkRead(ViewAddress address, Version version) {
-            var read = request("MATCH (p:P) RETURN properties(p) ORDER BY p.name");
-            assertThat(queries.run(graph, address, read).rows())
-                    .as("readers of %s", address)
-                    .<Object>map(row -> row.getFirst())
-                    .isEqualTo(visible(version));
+            ModelChecks.checkRead(queries, graph, address, version);
         }
 
         private void merge(String from, String into) {
