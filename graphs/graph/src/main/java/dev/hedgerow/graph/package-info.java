@@ -40,6 +40,7 @@
  *                                            pending schema version or 0, optionally: has a source, approvals, admits its creator
  * graph 'bc'                                 number of the next branch
  * graph 'bt', graph 'bt' actor               counter: named branches
+ * graph 'bu' actor                           counter: detached branches
  * graph 'bn' branch                          name of a branch or tag, until it is dropped
  * graph 'bf' branch                          base of a branch that has been forked
  * graph 'bl' stamp                           branch of a commit that was not made on main
@@ -80,6 +81,8 @@
  *                                            merges, also through others; the commit of the merge;
  *                                            the number of the next branch at that time
  * graph branch 'f' branch                    name of a branch whose parent this one is
+ * graph branch 'v' branch                    stamp of the state of that branch which this one holds
+ * graph branch 'w' stamp holder              empty: the holder needs this state as a merge base
  * graph branch 'r' other                     nothing: the other branch has rows that name this one
  * graph branch 's' branch                    empty: that branch is a fork of this one, or has merged it
  * </pre>

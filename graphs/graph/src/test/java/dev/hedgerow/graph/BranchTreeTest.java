@@ -8,6 +8,8 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -27,6 +29,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -302,11 +305,61 @@ final class BranchTreeTest {
 
         assertThat(kindsOfRows())
                 .filteredOn(kind -> !before.contains(kind))
-                .containsOnly("bc", "bt");
+                .containsOnly("bc", "bt", "bu");
+        assertThat(protections()).isZero();
+    }
+
+    private int protections() {
         try (var now = test.store.snapshot()) {
-            assertThat(Store.Scope.find(now, graph.keys()).orElseThrow().protections(now))
-                    .isEmpty();
+            return Store.Scope.find(now, graph.keys()).orElseThrow().protections(now).size();
         }
+    }
+
+    /** Each level then has an entry for all levels above it. */
+    @Test
+    void chainThatIsMergedLevelByLevelProtectsEachBaseOnceAndCanBeDeleted() {
+        int depth = Scale.of(1_000, 100);
+        chain(1, depth);
+        for (int level = depth; level > 0; level--) {
+            merge(at(level), at(level - 1));
+        }
+        assertThat(protections()).isEqualTo(2 * depth);
+
+        IntStream.rangeClosed(1, depth).forEach(level -> graph.deleteBranch(at(level)));
+
+        assertThat(protections()).isZero();
+        assertThat(test.state(Branch.MAIN)).hasSize(2 + 2 * depth);
+    }
+
+    @Test
+    @LongTier
+    void chainThatDeletesEachParentEndsAtALimitAndCanThenBeMerged() {
+        var quota = new Branch.Quota(10_000, 2_500);
+        IntConsumer step =
+                depth -> {
+                    graph.createBranch(
+                            CreateBranch.of(at(depth), "ann")
+                                    .from(new ViewAddress.Head(at(depth - 1))),
+                            quota);
+                    test.commitTo(at(depth), test.person("p" + depth));
+                    graph.deleteBranch(at(depth - 1));
+                };
+        chain(1, 1);
+        IntStream.rangeClosed(2, 10_001).forEach(step);
+        assertThatThrownBy(() -> step.accept(10_002))
+                .hasMessageContaining("10,000 deleted branches");
+        graph.createBranch(CreateBranch.of("other", "bob"), quota);
+
+        merge(at(10_001), Branch.MAIN);
+        assertThat(
+                        TestGraph.state(
+                                test.loadDump("copy", test.dump(graph)),
+                                new ViewAddress.Head(at(10_001))))
+                .isEqualTo(test.state(Branch.MAIN));
+        graph.deleteBranch(at(10_001));
+
+        graph.createBranch(CreateBranch.of("again", "ann"), quota);
+        assertThat(protections()).isEqualTo(2);
     }
 
     /** The kinds of the graph's catalog rows, and the numbers of the branches that have rows. */

@@ -1,6 +1,7 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Backups.Backup;
@@ -242,6 +243,19 @@ public interface Store extends AutoCloseable {
      * @param horizon this timestamp and all later ones are readable. It never goes back.
      */
     record Scope(KeyRange keys, Optional<Duration> retention, CommitTimestamp horizon) {
+        /** A copy of a scope gets its protections in one transaction, so it has at most so many. */
+        public static final int COPIED_PROTECTIONS_MAX = 50_000;
+
+        /** Refuses to copy a scope that could not be opened again, with LIMIT_EXCEEDED. */
+        public static void requireCopyable(int protections) {
+            if (protections > COPIED_PROTECTIONS_MAX) {
+                throw HedgerowException.of(
+                        Failure.LIMIT_EXCEEDED,
+                        "The graph keeps %,d fork points, merge bases and releases, and at most %,d can be dumped, moved or hibernated: delete branches or tags first"
+                                .formatted(protections, COPIED_PROTECTIONS_MAX));
+            }
+        }
+
         /** The scope that contains all of the keys. */
         public static Optional<Scope> find(Reader reader, KeyRange keys) {
             return Scopes.containing(reader, keys);

@@ -40,6 +40,7 @@ public final class DumpWriter {
             store.catchUp();
             checkNoPendingSchema(now, context);
             Map<Key, CommitTimestamp> protections = scope(now, context).protections(now);
+            Store.Scope.requireCopyable(protections.size());
             // a branch that is deleted meanwhile must not take its fork point out of the dump
             new TreeSet<>(protections.values()).forEach(at -> pins.add(context.snapshot(at)));
             var out = new DumpLines.Output(lines, name, now.stamp());

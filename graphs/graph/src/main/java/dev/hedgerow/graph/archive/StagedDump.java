@@ -44,7 +44,6 @@ public final class StagedDump extends StagedGraph {
     /** A dump from a machine whose clock is ahead by so much is loaded after a wait. */
     private static final Duration AHEAD_MAX = Duration.ofSeconds(10);
 
-    private static final int PROTECTIONS_MAX = 50_000;
     private static final int SCHEMAS_MAX = 100_000;
 
     private final List<DumpPart> attachments;
@@ -141,7 +140,9 @@ public final class StagedDump extends StagedGraph {
                 load.put(row.key(), row.value());
             }
             case DumpWriter.PROTECTION -> {
-                require(protections.size() < PROTECTIONS_MAX, "too many protections");
+                require(
+                        protections.size() < Store.Scope.COPIED_PROTECTIONS_MAX,
+                        "too many protections");
                 protections.put(key(record.string(1), record.bytes(2)), past(record.stamp(3)));
             }
             case DumpWriter.SCOPE -> {

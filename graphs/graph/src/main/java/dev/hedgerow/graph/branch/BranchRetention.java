@@ -12,14 +12,18 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -35,13 +39,15 @@ import java.util.TreeSet;
  * only successor is a private branch of another owner, so that a merge can tell whose commits it
  * brings. {@link DroppedBranches} frees the space.
  *
- * <p>The names of the protected timestamps are in the key space of the branch that needs them. A
- * fork of a head shares the merge bases of its ancestors, and gets its own protection only when one
- * of them moves on (copy-on-write).
+ * <p>A merge base is protected once, for as long as any branch <em>holds</em> it, so that merging a
+ * chain level by level needs one protection for each level. A fork of a head shares the merge bases
+ * of its ancestors, and holds one itself only when the ancestor moves on (copy-on-write).
  */
 public final class BranchRetention {
-    /** A transaction examines so many branches. The others wait in a queue, for {@link #resume}. */
-    private static final int EXAMINED_MAX = 100;
+    /**
+     * A transaction visits about so many branches. The others wait in a queue, for {@link #resume}.
+     */
+    private static final int VISITED_MAX = 1_000;
 
     /** Branches that keep each other are found up to this number. */
     private static final int CYCLE_MAX = 1_000;
@@ -81,8 +87,14 @@ public final class BranchRetention {
         // a concurrent drop of the branch would miss this protection
         tx.addReadConflict(GraphKeys.deletedBranch(graph, from));
         addReferrer(tx, graph, from, into.branch());
+        endHold(tx, graph, into, from);
         try {
-            tx.protect(mergedName(into, from), GraphKeys.all(graph), seen);
+            Key base = new BranchKeys(graph, from).mergeBase(seen);
+            if (!isHeld(tx, base)) {
+                tx.protect(base, GraphKeys.all(graph), seen);
+            }
+            tx.put(base.with(Tuple.of(into.branch())), Tuple.of());
+            tx.put(into.hold(from), Tuple.of(seen));
         } catch (HedgerowException e) {
             // a fork from the past can inherit a base that is gone; only a merge that needs it
             // fails
@@ -92,11 +104,29 @@ public final class BranchRetention {
         }
     }
 
+    /** Ends a branch's hold on a state of another one, and with the last hold its protection. */
+    static void endHold(Transaction tx, GraphId graph, BranchKeys holder, long from) {
+        tx.get(holder.hold(from))
+                .ifPresent(hold -> {
+                    Key base = new BranchKeys(graph, from).mergeBase(hold.tuple().stamp(0));
+                    tx.delete(hold.key());
+                    tx.delete(base.with(Tuple.of(holder.branch())));
+                    if (!isHeld(tx, base)) {
+                        tx.unprotect(base);
+                    }
+                });
+    }
+
+    private static boolean isHeld(Transaction tx, Key base) {
+        return !tx.scan(KeyRange.below(base), 1, Reader.Direction.ASCENDING).isEmpty();
+    }
+
     /** Retains a branch that has lost its name. */
     static void detach(Transaction tx, GraphId graph, BranchRecord deleted) {
         tx.put(
                 GraphKeys.detachedBranch(graph, deleted.number()),
                 Tuple.of(deleted.name(), deleted.value(false)));
+        tx.add(GraphKeys.detachedCount(graph, deleted.branch().owner()), 1);
     }
 
     /**
@@ -104,15 +134,15 @@ public final class BranchRetention {
      */
     static void release(Transaction tx, GraphId graph, long first) {
         var open = new TreeSet<>(List.of(first));
-        for (int examined = 0; examined < EXAMINED_MAX && !open.isEmpty(); examined++) {
+        for (int visited = 0; visited < VISITED_MAX && !open.isEmpty(); visited++) {
             // a fork is newer than its base, and goes first
             long number = open.removeLast();
-            Optional<BranchRecord> detached = RetainedBranches.detached(tx, graph, number);
-            if (detached.isEmpty()) {
+            BranchRecord detached = RetainedBranches.detached(tx, graph, number).orElse(null);
+            if (detached == null) {
                 continue;
             }
             List<BranchRecord> successors =
-                    RetainedBranches.successors(tx, graph, number, 0).stream()
+                    RetainedBranches.successors(tx, graph, number, 0)
                             .flatMap(each -> RetainedBranches.find(tx, graph, each).stream())
                             .limit(2)
                             .toList();
@@ -120,14 +150,16 @@ public final class BranchRetention {
                     && successors.stream()
                             .noneMatch(each ->
                                     each.isForkOf(number)
-                                            || isForeign(each.branch(), detached.get().branch()))) {
-                open.addAll(drop(tx, graph, detached.get(), successors));
+                                            || isForeign(each.branch(), detached.branch()))) {
+                visited += drop(tx, graph, detached, successors, open);
                 continue;
             }
-            for (BranchRecord unreachable : unreachable(tx, graph, number)) {
-                examined++;
-                open.addAll(drop(tx, graph, unreachable, List.of()));
+            var cycle = new TreeMap<Long, BranchRecord>();
+            if (isUnreachable(tx, graph, detached, cycle)) {
+                visited += drop(tx, graph, cycle.pollLastEntry().getValue(), List.of(), open);
+                open.addAll(cycle.keySet());
             }
+            visited += cycle.size();
         }
         open.forEach(number -> tx.put(GraphKeys.releasedBranch(graph, number), Tuple.of()));
     }
@@ -149,44 +181,60 @@ public final class BranchRetention {
     }
 
     /**
-     * A detached branch and its transitive successors, if all of them are detached. Branches that
-     * have merged each other would otherwise keep each other, like a cycle of reference counts.
+     * Whether all transitive successors of a detached branch are detached too. Branches that have
+     * merged each other would otherwise keep each other, like a cycle of reference counts.
+     *
+     * @param found gets the branch and the detached successors that were visited
      */
-    private static List<BranchRecord> unreachable(Transaction tx, GraphId graph, long first) {
-        var found = new ArrayList<BranchRecord>();
-        var open = new ArrayDeque<>(List.of(first));
-        var seen = new TreeSet<>(open);
+    private static boolean isUnreachable(
+            Transaction tx, GraphId graph, BranchRecord first, Map<Long, BranchRecord> found) {
+        found.put(first.number(), first);
+        var open = new ArrayDeque<>(List.of(first.number()));
         while (!open.isEmpty()) {
-            long number = open.pop();
-            Optional<BranchRecord> detached = RetainedBranches.detached(tx, graph, number);
-            if (detached.isEmpty() || found.size() == CYCLE_MAX) {
-                return List.of();
+            Iterator<Long> successors =
+                    RetainedBranches.successors(tx, graph, open.pop(), 0).iterator();
+            while (successors.hasNext()) {
+                long number = successors.next();
+                if (!found.containsKey(number)) {
+                    Optional<BranchRecord> detached = RetainedBranches.detached(tx, graph, number);
+                    if (detached.isEmpty() || found.size() == CYCLE_MAX) {
+                        return false;
+                    }
+                    found.put(number, detached.get());
+                    open.add(number);
+                }
             }
-            found.add(detached.get());
-            RetainedBranches.successors(tx, graph, number, 0).stream()
-                    .filter(seen::add)
-                    .forEach(open::add);
         }
-        return found;
+        return true;
     }
 
-    /** Removes a branch from the commit DAG. Returns its predecessors. */
-    private static List<Long> drop(
-            Transaction tx, GraphId graph, BranchRecord branch, List<BranchRecord> successors) {
+    /**
+     * Removes a branch from the commit DAG. Its own holds end with its purge.
+     *
+     * @param predecessors gets those of the branch
+     * @return the number of branches that it has visited
+     */
+    private static int drop(
+            Transaction tx,
+            GraphId graph,
+            BranchRecord branch,
+            List<BranchRecord> successors,
+            Set<Long> predecessors) {
         long number = branch.number();
         var own = new BranchKeys(graph, number);
         DroppedBranches.add(
                 tx, graph, number, successors.stream().findFirst().map(BranchRecord::number));
-        var related = new TreeSet<>(RetainedBranches.numbers(tx, own.referrers()));
-        related.addAll(RetainedBranches.numbers(tx, own.merges()));
+        var related = new TreeSet<Long>();
+        RetainedBranches.numbers(tx, own.referrers()).forEach(related::add);
+        RetainedBranches.numbers(tx, own.merges()).forEach(related::add);
         // main is not recorded as a referrer
         related.add(BranchRecord.MAIN);
         successors.forEach(each -> related.add(each.number()));
-        var predecessors = new ArrayList<Long>();
+
         for (long other : related) {
             var space = new BranchKeys(graph, other);
-            tx.delete(mergedName(space, number));
-            tx.unprotect(mergedName(space, number));
+            tx.delete(Key.of(GraphKeys.GRAPH, space.merged(number)));
+            tx.delete(space.hold(number));
             tx.delete(space.referrer(number));
             if (tx.get(space.successor(number)).isPresent()) {
                 tx.delete(space.successor(number));
@@ -198,10 +246,7 @@ public final class BranchRetention {
         tx.delete(GraphKeys.detachedBranch(graph, number));
         tx.delete(GraphKeys.retainedBranch(graph, number));
 
-        return predecessors;
-    }
-
-    private static Key mergedName(BranchKeys into, long from) {
-        return Key.of(GraphKeys.GRAPH, into.merged(from));
+        tx.add(GraphKeys.detachedCount(graph, branch.branch().owner()), -1);
+        return related.size();
     }
 }

@@ -41,6 +41,12 @@ import java.util.Optional;
 
 /** Creates, lists and deletes the branches of a graph. */
 public final class Branches {
+    /** Of one owner. Each deleted branch that is retained has a protection, and needs memory. */
+    private static final int DETACHED_MAX = 10_000;
+
+    /** A higher quota of branches raises that limit. */
+    private static final int DETACHED_FACTOR = 4;
+
     private final GraphContext graphContext;
 
     public Branches(GraphContext graphContext) {
@@ -110,6 +116,13 @@ public final class Branches {
                     Failure.LIMIT_EXCEEDED,
                     "%s has created %d branches of the graph, which is the limit (token-branches): delete some first"
                             .formatted(actor, own));
+        }
+        long detached = counter(tx, GraphKeys.detachedCount(graphContext.id(), actor));
+        if (detached >= Math.max(DETACHED_MAX, (long) DETACHED_FACTOR * quota.actor())) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "%s has %,d deleted branches that forks or merges still need, which is the limit: merge the newest fork of a long chain into main, delete it, and fork main again. Or raise token-branches"
+                            .formatted(actor, detached));
         }
         count(tx, actor, 1);
     }

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -58,6 +59,7 @@ public final class DroppedBranches {
             store.catchUp();
             var batch = new HashMap<Key, CommitTimestamp>();
             for (Entry dropped : queue) {
+                endHolds(store, graph, new BranchKeys(graph, number(dropped)));
                 discard(store, graph, number(dropped), keptUpTo(dropped), batch);
                 queueHeld(store, graph, number(dropped), keptUpTo(dropped));
             }
@@ -67,6 +69,18 @@ public final class DroppedBranches {
                 done.forEach(dropped -> dequeue(tx, graph, dropped));
                 return graph;
             });
+        }
+    }
+
+    private static void endHolds(Store store, GraphId graph, BranchKeys holder) {
+        for (int ended = BATCH; ended == BATCH; ) {
+            ended =
+                    store.transact(tx -> {
+                        List<Long> held =
+                                RetainedBranches.numbers(tx, holder.holds()).limit(BATCH).toList();
+                        held.forEach(from -> BranchRetention.endHold(tx, graph, holder, from));
+                        return held.size();
+                    });
         }
     }
 

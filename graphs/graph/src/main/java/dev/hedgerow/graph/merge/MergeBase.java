@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MergeBase {
     /** A merge records each branch whose commits it brings, in one transaction. */
-    private static final int BROUGHT_MAX = 15_000;
+    private static final int BROUGHT_MAX = 12_500;
 
     private static final int AUTHORS_MAX = 1_000;
 

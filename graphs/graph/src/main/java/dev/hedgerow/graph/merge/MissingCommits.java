@@ -138,7 +138,7 @@ public final class MissingCommits {
                     }
                 }
             }
-            RetainedBranches.successors(now, graph, next.number(), 0).stream()
+            RetainedBranches.successors(now, graph, next.number(), 0)
                     .filter(seen::add)
                     .forEach(each -> RetainedBranches.find(now, graph, each).ifPresent(open::add));
         }

@@ -187,6 +187,20 @@ public final class BranchKeys {
         return prefix.with(Tuple.of("f"));
     }
 
+    /** The name of the protection of a state that is a merge base. Its holders follow in keys. */
+    public Key mergeBase(CommitTimestamp seen) {
+        return prefix.with(Tuple.of("w", seen));
+    }
+
+    /** The state of another branch that this one holds as a merge base. */
+    public Key hold(long of) {
+        return prefix.with(Tuple.of("v", of));
+    }
+
+    public KeyRange holds() {
+        return range("v");
+    }
+
     /** The name of a branch whose parent this one is. */
     public Key child(long child) {
         return prefix.with(Tuple.of("f", child));

@@ -101,6 +101,11 @@ public final class GraphKeys {
         return GRAPH.key(graph.value(), "bt", actor);
     }
 
+    /** The counter of an actor's detached branches and tags. */
+    public static Key detachedCount(GraphId graph, String actor) {
+        return GRAPH.key(graph.value(), "bu", actor);
+    }
+
     /** The name of a branch or tag that has not been dropped. */
     public static Key retainedBranch(GraphId graph, long branch) {
         return GRAPH.key(graph.value(), "bn", branch);

@@ -6,11 +6,11 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Reader.Entry;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Finds the named and detached branches and the tags by their numbers, and their successors. */
 public final class RetainedBranches {
@@ -41,7 +41,7 @@ public final class RetainedBranches {
      *
      * @param from the smallest number of interest
      */
-    public static List<Long> successors(Reader reader, GraphId graph, long number, long from) {
+    public static Stream<Long> successors(Reader reader, GraphId graph, long number, long from) {
         var space = new BranchKeys(graph, number);
         KeyRange range =
                 number == BranchRecord.MAIN
@@ -51,19 +51,16 @@ public final class RetainedBranches {
         return numbers(reader, range);
     }
 
-    /** The numbers with which the keys of a range end. */
-    public static List<Long> numbers(Reader reader, KeyRange range) {
-        var numbers = new ArrayList<Long>();
-        for (Entry entry : reader.stream(range)) {
-            var key = entry.key().tuple();
-            numbers.add(key.number(key.size() - 1));
-        }
-        return numbers;
+    /** The numbers with which the keys of a range end, read on demand. */
+    public static Stream<Long> numbers(Reader reader, KeyRange range) {
+        return StreamSupport.stream(reader.stream(range).spliterator(), false)
+                .map(entry -> entry.key().tuple())
+                .map(key -> key.number(key.size() - 1));
     }
 
     /** The retained branches and tags whose base is this branch, from a number on. */
     public static List<BranchRecord> forks(Reader reader, GraphId graph, long number, long from) {
-        return successors(reader, graph, number, from).stream()
+        return successors(reader, graph, number, from)
                 .flatMap(each -> find(reader, graph, each).stream())
                 .filter(each -> each.isForkOf(number))
                 .toList();

@@ -98,6 +98,7 @@ public final class ReplicaTransfers implements Transfers {
                         ProtectedTimestamps.withNames(reader, names)
                                 .forEach(
                                         (name, at) -> protections.add(Tuple.of(name.bytes(), at))));
+        Store.Scope.requireCopyable(protections.size());
         return Tuple.of(
                         scope.retention().map(Duration::toMillis).orElse(null),
                         scope.horizon(),
