@@ -11,6 +11,7 @@ import dev.hedgerow.bench.ldbc.LdbcBench;
 import dev.hedgerow.bench.tables.ScanBench;
 import dev.hedgerow.bench.tables.TableTarget;
 import dev.hedgerow.bench.tables.TablesBench;
+import dev.hedgerow.bench.trees.TreesBench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +24,10 @@ import java.util.Optional;
  * Runs all benchmarks, or those whose names are given. {@code --peer=NAME=http://HOST:PORT@PID}
  * adds another server of the DynamoDB API to the comparison. {@code --ldbc=DIRECTORY} and {@code
  * --lsqb=DIRECTORY} name the official query texts of these benchmarks, {@code --python=PROGRAM} a
- * Python that has LadybugDB, and {@code --only=PATTERN} the queries that are compared with it.
+ * Python that has LadybugDB or DoltLite, and {@code --only=PATTERN} the queries or workloads.
  * {@code --before=DIRECTORY} is the distribution of another build, and {@code --neo4j=DIRECTORY}
  * that of Neo4j. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen {@code
- * bolt}.
+ * bolt}, and the first two {@code trees}.
  */
 public final class Main {
     private static final String PEER = "--peer=";
@@ -51,6 +52,10 @@ public final class Main {
                 .filter(arg -> arg.startsWith(prefix))
                 .map(arg -> arg.substring(prefix.length()))
                 .findFirst();
+    }
+
+    private static double factor(String[] args, String prefix) {
+        return option(args, prefix).map(Double::parseDouble).orElse(1.0);
     }
 
     public static void main(String[] args) throws Exception {
@@ -91,6 +96,11 @@ public final class Main {
                         new ForwardBench(),
                         new ManyGraphsBench(),
                         new ReviewBench(),
+                        new TreesBench(
+                                option(args, "--python=").orElse("python3"),
+                                option(args, "--only=").orElse(""),
+                                factor(args, "--scale="),
+                                factor(args, "--effort=")),
                         new TablesBench(peers),
                         new ScanBench());
         var report = new Report(System.out);
