@@ -18,6 +18,7 @@ OPENAPI = "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.ya
 # By the reason. `Client.request` reaches all of them.
 WITHOUT_METHOD = {
     "for the console": "beginSession endSession checkQuery compare slowQueries",
+    "`branches` has the parent of each branch": "showBranchTree",
     "only `hedgerow import` can skip rows": "skippedImportRows",
     "agents use them through MCP": """
         showMemory prepareMemory remember forget recall queryMemory propose

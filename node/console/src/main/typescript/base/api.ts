@@ -203,6 +203,13 @@ export interface BranchPage {
     next?: string;
 }
 
+/** A branch with all its forks and theirs. */
+export interface BranchTree {
+    graph: string;
+    /** Depth first. Among the forks of a branch, the one that changed last is first, and one that is not indented is last. */
+    branches: TreeEntry[];
+}
+
 /** The maximum number of graphs, and the disk and memory of an instance. */
 export interface Capacity {
     graphs: number;
@@ -2912,6 +2919,21 @@ export interface Transfer {
     source: string;
     destination: string;
     graphs: number;
+}
+
+/** A branch in a tree. */
+export interface TreeEntry {
+    name: string;
+    /** Its head; absent if it was deleted while the tree was read */
+    commit?: string;
+    parent?: string;
+    protected: boolean;
+    /** The number of its forks and of theirs, which are the next entries */
+    descendants: number;
+    /** The number of forks from the root of the tree to it */
+    depth: number;
+    /** Its column in a drawing, less than 20. It is that of its parent for a fork that continues a long line, and otherwise one more. */
+    indent: number;
 }
 
 /** A request to undelete a graph. */

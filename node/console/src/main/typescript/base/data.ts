@@ -1,6 +1,17 @@
 /** What the views read from the node. Old data stays visible until new data arrives. */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Branch, Commit, Graph, GraphQuery, NodeChange, OperationPage, Schema, Self, TagPage } from "./api";
+import type {
+    Branch,
+    BranchTree,
+    Commit,
+    Graph,
+    GraphQuery,
+    NodeChange,
+    OperationPage,
+    Schema,
+    Self,
+    TagPage,
+} from "./api";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
 import { NoAnswer, request } from "./request";
@@ -64,10 +75,22 @@ export const useSchema = (graph: string, at?: string, enabled = true) =>
         enabled,
     });
 
+export const branchPath = (graph: string, name: string): string =>
+    `${graphPath(graph)}/branches/${encodeURIComponent(name)}`;
+
+/** All branches, depth first, without what is expensive to compute for thousands. */
 export const useBranches = (graph: string) =>
     useQuery({
         queryKey: ["branches", graph],
-        queryFn: ({ signal }) => get<{ branches: Branch[] }>(`${graphPath(graph)}/branches?limit=1000`, signal),
+        queryFn: ({ signal }) => get<BranchTree>(`${branchPath(graph, "main")}/tree`, signal),
+    });
+
+/** A branch with its relation to its parent and to the caller. */
+export const useBranch = (graph: string, name: string) =>
+    useQuery({
+        queryKey: ["branches", graph, name],
+        queryFn: ({ signal }) => get<Branch>(branchPath(graph, name), signal),
+        placeholderData: undefined,
     });
 
 export const useTags = (graph: string) =>

@@ -6,6 +6,8 @@ import { workerScript } from "./workers";
 
 const ASK_MS = 4000;
 const ASK_RARELY_MS = 30_000;
+/** A slow query delays the others that an event changes for no longer than this. */
+const SLOW_READ_MS = 2000;
 
 let worker: SharedWorker | undefined;
 let live = false;
@@ -25,12 +27,30 @@ const affected: Record<string, string[]> = {
     operation: ["operations", "operation"],
 };
 
-function changed({ event, data }: NodeEvent, client: QueryClient): void {
+/** The kinds of events whose queries are being read, and whether another such event has come since. */
+const reading = new Map<string, boolean>();
+
+/** Thousands of branches can change at once, so events that come during a read become one more read. */
+async function changed({ event, data }: NodeEvent, client: QueryClient): Promise<void> {
     const names = affected[event] ?? [];
-    void client.invalidateQueries({
-        predicate: ({ queryKey: [name, graph] }) =>
-            name === "graphs" || (names.includes(String(name)) && (event === "operation" || graph === data.graph)),
-    });
+    const kind = `${event} ${data.graph}`;
+    const isReading = reading.has(kind);
+    reading.set(kind, true);
+    if (isReading) {
+        return;
+    }
+    while (reading.get(kind)) {
+        reading.set(kind, false);
+        await Promise.race([
+            client.invalidateQueries({
+                predicate: ({ queryKey: [name, graph] }) =>
+                    name === "graphs" ||
+                    (names.includes(String(name)) && (event === "operation" || graph === data.graph)),
+            }),
+            new Promise((resolve) => setTimeout(resolve, SLOW_READ_MS)),
+        ]);
+    }
+    reading.delete(kind);
 }
 
 export function listen(client: QueryClient): void {
@@ -44,7 +64,7 @@ export function listen(client: QueryClient): void {
         if ("live" in data) {
             live = data.live;
         } else {
-            changed(data, client);
+            void changed(data, client);
         }
     };
     window.addEventListener("pagehide", () => send("closed"));

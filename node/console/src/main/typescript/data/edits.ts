@@ -4,7 +4,7 @@
  */
 import { useSyncExternalStore } from "react";
 import type { Branch, Json, Property, Schema } from "../base/api";
-import { get, graphPath } from "../base/data";
+import { branchPath, get, graphPath } from "../base/data";
 import { NoAnswer, Problem, newKey, request } from "../base/request";
 import { type Row, type RowType, columns, idOf, isEdge, propertiesOf, keyColumns, present } from "./rows";
 import { STALE, statement } from "./statement";
@@ -264,11 +264,7 @@ export async function commit(
         }
     }
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-        const { branches } = await get<{ branches: Branch[] }>(
-            `${graphPath(graph)}/branches?limit=1000`,
-            new AbortController().signal,
-        );
-        const head = branches.find((each) => each.name === target)!.commit;
+        const { commit: head } = await get<Branch>(branchPath(graph, target), new AbortController().signal);
         const edits = await compared(graph, head, schema, read(graph, branch).edits);
         const open = edits.filter(isOpen).length;
         if (open > 0) {

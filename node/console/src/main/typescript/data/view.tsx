@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { useMutation } from "@tanstack/react-query";
 import { ChevronLeft, ChevronRight, GitCommitHorizontal, GitPullRequestArrow, Plus, Table2 } from "lucide-react";
 import type { Branch, Schema } from "../base/api";
-import { client, graphPath, useBranches, useCaller, useGraph, useSchema } from "../base/data";
+import { client, graphPath, useBranch, useCaller, useGraph, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import { PickerButton } from "../base/picker";
@@ -67,7 +67,7 @@ function Changes({ graph, branch, schema, edits }: { graph: string; branch: Bran
     const [busy, setBusy] = useState(false);
     const [leaving, setLeaving] = useState(false);
     const [error, setError] = useState<Error | null>(null);
-    const branches = useBranches(graph);
+    const current = useBranch(graph, branch.name);
     const needsReview = isReviewed(branch);
     const open = openEdits(schema, edits);
     const types = [...new Set(edits.map((each) => each.type))];
@@ -78,8 +78,7 @@ function Changes({ graph, branch, schema, edits }: { graph: string; branch: Bran
         setError(null);
         try {
             // the branch can be protected since the page was read
-            const { data } = await branches.refetch();
-            const now = data?.branches.find((each) => each.name === branch.name) ?? branch;
+            const now = (await current.refetch()).data ?? branch;
             await (isReviewed(now)
                 ? propose(graph, branch.name, "edit", text, (on) => commit(graph, branch.name, schema, text, on))
                 : commit(graph, branch.name, schema, text));
@@ -298,13 +297,12 @@ export default function DataView({ place }: { place: DataPlace }) {
     const last = useRef("main");
     const on = isMoment(at) ? last.current : at;
     last.current = on;
-    const branches = useBranches(graph).data?.branches ?? [];
+    const branch = useBranch(graph, on).data;
     const head = useGraph(graph).data?.commit;
     // rows follow the commits of others
     useEffect(() => void client.invalidateQueries({ queryKey: ["branches", graph] }), [graph, head]);
     const types: RowType[] = schema.data ? [...schema.data.nodes, ...schema.data.edges] : [];
     const type = types.find((each) => each.name === place.type) ?? types[0];
-    const branch = branches.find((each) => each.name === on);
     const archive = useMutation({ mutationFn: (format: string) => download(graph, at, format) });
     return (
         <div className="data">

@@ -3,7 +3,6 @@ import { useState } from "react";
 import { CircleCheck, GitBranch, GitMerge, GitPullRequestArrow, Undo2, X } from "lucide-react";
 import type { Review } from "../base/api";
 import { client, useBranches } from "../base/data";
-import { plural } from "../base/format";
 import { Chip, Failure, Link, Loaded, Segments, Time } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { go } from "../base/place";
@@ -27,7 +26,9 @@ export function ReviewRow({ graph, review }: { graph: string; review: Review }) 
 /** Asks for the merge of a branch. */
 function NewReview({ graph }: { graph: string }) {
     const [error, setError] = useState<Error | null>(null);
-    const branches = (useBranches(graph).data?.branches ?? []).filter((each) => each.parent && each.ahead > 0);
+    const all = useBranches(graph).data?.branches ?? [];
+    const heads = new Map(all.map((each) => [each.name, each.commit]));
+    const branches = all.filter((each) => each.parent && each.commit !== heads.get(each.parent));
     const open = async (from: string, into: string) => {
         try {
             const review = await request<Review>("POST", reviewPath(graph), {
@@ -44,12 +45,12 @@ function NewReview({ graph }: { graph: string }) {
             <PickerButton
                 label="Review a branch"
                 placeholder="Branch to merge"
-                empty="No branch has commits that its parent does not have."
+                empty="No branch of this name differs from its parent."
                 choices={branches.map((each) => ({
                     id: each.name,
                     text: each.name,
                     icon: <GitBranch />,
-                    hint: `${plural(each.ahead, "commit")} for ${each.parent}`,
+                    hint: `into ${each.parent}`,
                     run: () => void open(each.name, each.parent!),
                 }))}
             >

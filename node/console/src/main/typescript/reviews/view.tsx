@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { ArrowRight, Bot, GitBranch, RefreshCw, SquareTerminal } from "lucide-react";
 import type { Commit, Review, ReviewEffect, Schema } from "../base/api";
-import { client, useBranches, useCommits, useSchema } from "../base/data";
+import { client, useBranch, useCommits, useSchema } from "../base/data";
 import { count, totals } from "../base/format";
 import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../base/parts";
 import { Bar } from "../frame";
@@ -124,9 +124,9 @@ function OpenReview({
     const changes = useGroups(state, type);
     const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
     const samples = groups.flatMap((group) => group.samples);
-    const branches = useBranches(graph).data?.branches ?? [];
+    const branches = [useBranch(graph, review.from).data, useBranch(graph, review.into).data];
     const may = (branch: string, what: "write" | "merge") =>
-        branches.find((each) => each.name === branch)?.may.includes(what) ?? false;
+        branches.find((each) => each?.name === branch)?.may.includes(what) ?? false;
     const reread = async () => {
         await client.invalidateQueries({ queryKey: ["review", graph, review.id] });
         return client.getQueryData<Review>(["review", graph, review.id])?.effect;
@@ -236,7 +236,7 @@ function OpenReview({
                 <CommitCard
                     graph={graph}
                     branch={review.from}
-                    ahead={branches.find((each) => each.name === review.from)?.ahead ?? 0}
+                    ahead={branches.find((each) => each?.name === review.from)?.ahead ?? 0}
                     upTo={seen.fromCommit}
                 />
             </aside>

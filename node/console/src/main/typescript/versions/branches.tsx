@@ -1,8 +1,22 @@
-/** The branches of a graph, with what each has that its parent lacks. */
-import { type FormEvent, useState } from "react";
-import { GitPullRequestArrow, History, Lock, LockOpen, Plus, SquareTerminal, Table2, Trash2 } from "lucide-react";
-import type { Branch, Review } from "../base/api";
-import { client, graphPath, useBranches, useCaller } from "../base/data";
+/** The branches of a graph as a tree, with what each has that its parent lacks. */
+import { type CSSProperties, type FormEvent, useState } from "react";
+import { useQuery } from "@tanstack/react-query";
+import {
+    ArrowDown,
+    ChevronDown,
+    ChevronRight,
+    CornerDownRight,
+    GitPullRequestArrow,
+    History,
+    Lock,
+    LockOpen,
+    Plus,
+    SquareTerminal,
+    Table2,
+    Trash2,
+} from "lucide-react";
+import type { Branch, Review, TreeEntry } from "../base/api";
+import { branchPath, client, get, graphPath, useBranches, useCaller } from "../base/data";
 import { dayAndTime, count, plural } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Time } from "../base/parts";
 import { go } from "../base/place";
@@ -14,30 +28,41 @@ import { Difference } from "./difference";
 import { Rules } from "./rules";
 import { TagList } from "./tags";
 
-const branchPath = (graph: string, name: string): string => `${graphPath(graph)}/branches/${encodeURIComponent(name)}`;
+/** The rows that are shown at first. Each asks the node for its details. */
+const PAGE = 50;
 
 interface BranchOptions {
     graph: string;
-    branch: Branch;
-    branches: Branch[];
+    entry: TreeEntry;
+    branches: TreeEntry[];
     /** Those that ask for its merge, and have not ended. */
     reviews: Review[];
 }
 
-function BranchDetails({ graph, branch, branches, reviews }: BranchOptions) {
-    const { name } = branch;
-    // a branch that starts at a tag can outlive its parent
-    const parent = branches.find((each) => each.name === branch.parent)?.name;
-    const mayProtect = useCaller().data?.right === "administer";
+/** Asks before it deletes. */
+function DeleteButton({ label, question, run }: { label: string; question: string; run: () => void }) {
     const [leaving, setLeaving] = useState(false);
+    return (
+        <Button small onBlur={() => setLeaving(false)} onClick={() => (leaving ? run() : setLeaving(true))}>
+            <Trash2 /> {leaving ? question : label}
+        </Button>
+    );
+}
+
+function BranchDetails({ graph, entry, branch, branches, reviews }: BranchOptions & { branch: Branch }) {
+    const { name, parent } = entry;
+    const mayProtect = useCaller().data?.right === "administer";
     const [error, setError] = useState<Error | null>(null);
-    const [other, setOther] = useState(parent ?? "");
+    const [chosen, setOther] = useState<string>();
+    const other = chosen ?? parent ?? "";
     const act = (work: () => Promise<unknown>) => {
         setError(null);
         work()
             .then(() => client.invalidateQueries())
             .catch(setError);
     };
+    const remove = (suffix: string) =>
+        act(() => request("DELETE", branchPath(graph, name) + suffix, { key: newKey() }));
     const review = async () => {
         const body = { from: name, into: parent!, title: `Merge ${name}` };
         const { id } = await request<{ id: string }>("POST", reviewPath(graph), { body, key: newKey() });
@@ -97,18 +122,8 @@ function BranchDetails({ graph, branch, branches, reviews }: BranchOptions) {
                         {branch.allowSelfMerge ? "Forbid self-merge" : "Allow self-merge"}
                     </Button>
                 )}
-                {branch.parent && branch.may.includes("write") && (
-                    <Button
-                        small
-                        onBlur={() => setLeaving(false)}
-                        onClick={() =>
-                            leaving
-                                ? act(() => request("DELETE", branchPath(graph, name), { key: newKey() }))
-                                : setLeaving(true)
-                        }
-                    >
-                        <Trash2 /> {leaving ? `Delete ${name}?` : "Delete"}
-                    </Button>
+                {parent && branch.may.includes("write") && (
+                    <DeleteButton label="Delete" question={`Delete ${name}?`} run={() => remove("")} />
                 )}
             </div>
             {error && <Failure error={error} />}
@@ -133,61 +148,85 @@ function BranchDetails({ graph, branch, branches, reviews }: BranchOptions) {
 /** The node counts no further. */
 const commits = (number: number): string => (number < 100 ? count(number) : "99+");
 
-function BranchItem(options: BranchOptions) {
-    const {
-        name,
-        parent,
-        ahead,
-        behind,
-        last,
-        lastOperation,
-        expiresAt,
-        deleteOnMerge,
-        protected: isProtected,
-        approvals,
-    } = options.branch;
+interface RowOptions extends BranchOptions {
+    above: TreeEntry | undefined;
+    /** Whether it is in the tree, and not among the matches of a filter. */
+    isPlaced: boolean;
+    isFolded: boolean;
+    onFold: () => void;
+}
+
+function BranchItem({ above, isPlaced, isFolded, onFold, ...options }: RowOptions) {
+    const { graph, entry } = options;
+    const { name, parent, descendants, depth, protected: isProtected } = entry;
+    // The heads are in the key, so a commit on one branch does not read all rows again.
+    const { data: branch } = useQuery({
+        queryKey: ["branch-row", graph, name, entry.commit, parent, above?.commit],
+        queryFn: ({ signal }) => get<Branch>(branchPath(graph, name), signal),
+    });
+    const { ahead = 0, behind = 0, approvals = 0, last, lastOperation, expiresAt, deleteOnMerge } = branch ?? {};
+    const indent = isPlaced ? entry.indent : 0;
     const [open, setOpen] = useState(false);
     return (
-        <details className="version" open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
-            <summary data-row className="list-row branch-row">
-                <b>{name}</b>
-                <span className="states">
-                    {isProtected && (
-                        <Chip title="Only merges of reviews change it">
-                            <Lock /> protected{approvals > 0 && `, ${plural(approvals, "approval")}`}
-                        </Chip>
-                    )}
-                    {lastOperation?.state === "failed" && <Chip tone="bad">{lastOperation.kind} failed</Chip>}
-                    {lastOperation && !lastOperation.endedAt && <Chip tone="info">{lastOperation.kind} runs</Chip>}
-                    {ahead > 0 && <Chip tone="info">{`${commits(ahead)} ahead`}</Chip>}
-                    {behind > 0 && <Chip tone="warn">{`${commits(behind)} behind ${parent}`}</Chip>}
-                    {parent && ahead === 0 && behind === 0 && <Chip>same as {parent}</Chip>}
-                    {expiresAt && <Chip title="Unless it gets a commit">expires {dayAndTime(expiresAt)}</Chip>}
-                    {deleteOnMerge && <Chip>ends with its merge</Chip>}
-                </span>
-                {options.reviews.length === 0 ? (
-                    <span className="muted ellipsis">{last?.message || "No message"}</span>
-                ) : (
-                    <span className="branch-reviews">
-                        {options.reviews.map(({ id, state, title }) => (
-                            <span key={id} className="ellipsis" title={title}>
-                                <Chip tone={state === "open" ? "info" : "warn"}>
-                                    <GitPullRequestArrow /> {state === "open" ? "in review" : "sent back"}
-                                </Chip>{" "}
-                                <bdi>{title}</bdi>
-                            </span>
-                        ))}
+        <div className="version branch" style={{ "--indent": indent } as CSSProperties}>
+            {isPlaced && descendants > 0 && (
+                <button
+                    type="button"
+                    className="icon"
+                    aria-expanded={!isFolded}
+                    aria-label={`Forks of ${name}`}
+                    onClick={onFold}
+                >
+                    {isFolded ? <ChevronRight /> : <ChevronDown />}
+                </button>
+            )}
+            <details className="version" open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
+                <summary data-row className="list-row branch-row">
+                    <span className="branch-name" title={parent && `Forked from ${parent}, at depth ${count(depth)}`}>
+                        {isPlaced && above && (above.indent === entry.indent ? <ArrowDown /> : <CornerDownRight />)}
+                        <b>{name}</b>
+                        {descendants > 0 && (isFolded || !isPlaced) && (
+                            <span className="muted">+{count(descendants)}</span>
+                        )}
                     </span>
-                )}
-                <span className="muted ellipsis">{last?.actor}</span>
-                <span className="muted time">{last && <Time of={last.at} />}</span>
-            </summary>
-            {open && <BranchDetails {...options} />}
-        </details>
+                    <span className="states">
+                        {isProtected && (
+                            <Chip title="Only merges of reviews change it">
+                                <Lock /> protected{approvals > 0 && `, ${plural(approvals, "approval")}`}
+                            </Chip>
+                        )}
+                        {lastOperation?.state === "failed" && <Chip tone="bad">{lastOperation.kind} failed</Chip>}
+                        {lastOperation && !lastOperation.endedAt && <Chip tone="info">{lastOperation.kind} runs</Chip>}
+                        {ahead > 0 && <Chip tone="info">{`${commits(ahead)} ahead`}</Chip>}
+                        {behind > 0 && <Chip tone="warn">{`${commits(behind)} behind ${parent}`}</Chip>}
+                        {branch && parent && ahead === 0 && behind === 0 && <Chip>same as {parent}</Chip>}
+                        {expiresAt && <Chip title="Unless it gets a commit">expires {dayAndTime(expiresAt)}</Chip>}
+                        {deleteOnMerge && <Chip>ends with its merge</Chip>}
+                    </span>
+                    {options.reviews.length === 0 ? (
+                        <span className="muted ellipsis">{branch && (last?.message || "No message")}</span>
+                    ) : (
+                        <span className="branch-reviews">
+                            {options.reviews.map(({ id, state, title }) => (
+                                <span key={id} className="ellipsis" title={title}>
+                                    <Chip tone={state === "open" ? "info" : "warn"}>
+                                        <GitPullRequestArrow /> {state === "open" ? "in review" : "sent back"}
+                                    </Chip>{" "}
+                                    <bdi>{title}</bdi>
+                                </span>
+                            ))}
+                        </span>
+                    )}
+                    <span className="muted ellipsis">{last?.actor}</span>
+                    <span className="muted time">{last && <Time of={last.at} />}</span>
+                </summary>
+                {open && branch && <BranchDetails {...options} branch={branch} />}
+            </details>
+        </div>
     );
 }
 
-function NewBranch({ graph, branches }: { graph: string; branches: Branch[] }) {
+function NewBranch({ graph, branches }: { graph: string; branches: TreeEntry[] }) {
     const prefix = useCaller().data?.branches ?? "";
     const [open, setOpen] = useState(false);
     const [error, setError] = useState<Error | null>(null);
@@ -234,32 +273,87 @@ function NewBranch({ graph, branches }: { graph: string; branches: Branch[] }) {
     );
 }
 
-/** The branch without a parent first, then the last changed ones. */
-const order = (one: Branch, other: Branch): number =>
-    Number(one.parent !== undefined) - Number(other.parent !== undefined) ||
-    Date.parse(other.last?.at ?? "") - Date.parse(one.last?.at ?? "");
+/** The entries that are not below a folded one. */
+function unfolded(all: TreeEntry[], folded: ReadonlySet<string>): TreeEntry[] {
+    const found: TreeEntry[] = [];
+    for (let i = 0; i < all.length; i++) {
+        found.push(all[i]!);
+        i += folded.has(all[i]!.name) ? all[i]!.descendants : 0;
+    }
+    return found;
+}
 
-export default function BranchesView({ graph }: { graph: string }) {
-    const branches = useBranches(graph);
+function Tree({ graph, all, filter }: { graph: string; all: TreeEntry[]; filter: string }) {
     const reviews = [useReviews(graph, "open"), useReviews(graph, "returned")].flatMap(
         (each) => each.data?.reviews ?? [],
     );
+    const [limit, setLimit] = useState(PAGE);
+    // A tree that does not fit begins with the forks of main, so that one long line hides no other.
+    const [folded, setFolded] = useState<ReadonlySet<string>>(
+        () => new Set(all.filter((each) => all.length > PAGE && each.depth === 1).map((each) => each.name)),
+    );
+    const byName = new Map(all.map((each) => [each.name, each]));
+    const rows = filter ? all.filter((each) => each.name.toLowerCase().includes(filter)) : unfolded(all, folded);
+    const fold = (name: string) => {
+        const next = new Set(folded);
+        if (!next.delete(name)) {
+            next.add(name);
+        }
+        setFolded(next);
+    };
     return (
-        <Page title="Branches" actions={<NewBranch graph={graph} branches={branches.data?.branches ?? []} />}>
+        <>
+            <div className="list">
+                {rows.slice(0, limit).map((each) => (
+                    <BranchItem
+                        key={each.name}
+                        graph={graph}
+                        entry={each}
+                        branches={all}
+                        reviews={reviews.filter(({ from }) => from === each.name)}
+                        above={byName.get(each.parent ?? "")}
+                        isPlaced={!filter}
+                        isFolded={folded.has(each.name)}
+                        onFold={() => fold(each.name)}
+                    />
+                ))}
+                {rows.length === 0 && <p className="empty">No branch has this name.</p>}
+            </div>
+            {rows.length > limit && (
+                <div className="row more-branches">
+                    <Button small onClick={() => setLimit(limit + PAGE)}>
+                        Show more
+                    </Button>
+                    <span className="muted">{`${count(limit)} of ${count(rows.length)}`}</span>
+                </div>
+            )}
+        </>
+    );
+}
+
+export default function BranchesView({ graph }: { graph: string }) {
+    const branches = useBranches(graph);
+    const all = branches.data?.branches ?? [];
+    const [filter, setFilter] = useState("");
+    const actions = (
+        <>
+            {(all.length > PAGE || filter) && (
+                <input
+                    className="filter"
+                    type="search"
+                    aria-label="Find a branch"
+                    placeholder={`Find among ${count(all.length)}`}
+                    value={filter}
+                    onChange={(event) => setFilter(event.target.value)}
+                />
+            )}
+            <NewBranch graph={graph} branches={all} />
+        </>
+    );
+    return (
+        <Page title="Branches" actions={actions}>
             <Loaded of={branches}>
-                {({ branches: all }) => (
-                    <div className="list">
-                        {all.toSorted(order).map((each) => (
-                            <BranchItem
-                                key={each.name}
-                                graph={graph}
-                                branch={each}
-                                branches={all}
-                                reviews={reviews.filter(({ from }) => from === each.name)}
-                            />
-                        ))}
-                    </div>
-                )}
+                {(tree) => <Tree key={tree.graph} graph={graph} all={all} filter={filter.trim().toLowerCase()} />}
             </Loaded>
             <Rules graph={graph} />
             <TagList graph={graph} />

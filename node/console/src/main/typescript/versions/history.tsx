@@ -153,7 +153,7 @@ function CommitGraph({
     isComplete: boolean;
     showsAll: boolean;
 }) {
-    const branches = useBranches(graph).data?.branches ?? [];
+    const branches = (useBranches(graph).data?.branches ?? []).map(({ name, commit = "" }) => ({ name, commit }));
     const tags = useTags(graph).data?.tags ?? [];
     const others = branches
         .filter((each) => showsAll && each.name !== branch)

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { GitCommitHorizontal, Undo2 } from "lucide-react";
 import type { Commit, MergePreview } from "../base/api";
-import { client, graphPath, useBranches, useSchema } from "../base/data";
+import { client, graphPath, useBranch, useSchema } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Loaded } from "../base/parts";
 import { newKey, request } from "../base/request";
@@ -62,7 +62,7 @@ function Conflicts({
 
 function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () => void }) {
     const schema = useSchema(graph, branch).data;
-    const known = useBranches(graph).data?.branches.find((each) => each.name === branch);
+    const known = useBranch(graph, branch).data;
     const [message, setMessage] = useState(`${VERBS[kind]}: ${commit.message || commit.commit}`.slice(0, 200));
     const [policy, setPolicy] = useState("");
     const [error, setError] = useState<Error | null>(null);

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { History } from "lucide-react";
 import type { Change, Commit, Counts } from "../base/api";
-import { client, graphPath, useBranches, useSchema } from "../base/data";
+import { client, graphPath, useBranch, useSchema } from "../base/data";
 import { plural, totals } from "../base/format";
 import { Button, Failure, Loaded } from "../base/parts";
 import { newKey, request } from "../base/request";
@@ -32,7 +32,7 @@ function RevertTo({
     close: () => void;
 }) {
     const schema = useSchema(graph, branch).data;
-    const known = useBranches(graph).data?.branches.find((each) => each.name === branch);
+    const known = useBranch(graph, branch).data;
     const [message, setMessage] = useState(`Revert to ${commit.message || commit.commit}`.slice(0, 200));
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);

@@ -1,7 +1,7 @@
 /** Changes the schema of a branch, after its plan. */
 import { useState } from "react";
 import type { SchemaPlan } from "../base/api";
-import { client, graphPath, useBranches } from "../base/data";
+import { client, graphPath, useBranch } from "../base/data";
 import { count } from "../base/format";
 import { Button, Chip, Failure } from "../base/parts";
 import { go } from "../base/place";
@@ -135,7 +135,7 @@ function Migration({ graph, branch, text, close }: Options & { close: () => void
 
 export function MigrationButton(options: Options) {
     const [open, setOpen] = useState(false);
-    const known = useBranches(options.graph).data?.branches.find((each) => each.name === options.branch);
+    const known = useBranch(options.graph, options.branch).data;
     if (!known?.may.includes("write")) return null;
     return (
         <>

@@ -122,6 +122,11 @@ public final class GraphClient {
                 .toList();
     }
 
+    /** Returns a branch with all its forks and theirs, depth first. */
+    public History.BranchTree branchTree(String name) {
+        return transport.call(BranchEndpoints.SHOW_BRANCH_TREE, new OfBranch(graph, name));
+    }
+
     /** Creates a branch that starts at a view. */
     public History.Branch createBranch(String name, String from) {
         var body = new History.CreateBranch(name, Optional.of(from), Optional.empty());

@@ -11,6 +11,21 @@ public interface BranchEndpoints {
 
     record PageOfGraph(String graph, PageRequest page) {}
 
+    /** Shows a branch, with its relation to its parent. */
+    Endpoint<OfBranch, History.Branch> SHOW_BRANCH =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/branches/{branch}", OfBranch.class, History.Branch.class);
+
+    /**
+     * Lists a branch with all its forks and theirs, in one response. The tree of {@code main} has
+     * every branch. It compares no branches, so it is much cheaper than their list.
+     */
+    Endpoint<OfBranch, History.BranchTree> SHOW_BRANCH_TREE =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/branches/{branch}/tree",
+                    OfBranch.class,
+                    History.BranchTree.class);
+
     /** Creates a branch. No rows are copied. */
     Endpoint<CreateBranchRequest, History.Branch> CREATE_BRANCH =
             Endpoint.post(

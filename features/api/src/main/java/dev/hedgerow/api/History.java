@@ -58,6 +58,32 @@ public final class History {
     public record Branches(String graph, List<Branch> branches, Optional<String> next)
             implements Paged {}
 
+    /**
+     * A branch with all its forks and theirs.
+     *
+     * @param branches depth first. Among the forks of a branch, the one that changed last is first,
+     *     and one that is not indented is last.
+     */
+    public record BranchTree(String graph, List<TreeEntry> branches) {}
+
+    /**
+     * A branch in a tree.
+     *
+     * @param commit its head; absent if it was deleted while the tree was read
+     * @param descendants the number of its forks and of theirs, which are the next entries
+     * @param depth the number of forks from the root of the tree to it
+     * @param indent its column in a drawing, less than 20. It is that of its parent for a fork that
+     *     continues a long line, and otherwise one more.
+     */
+    public record TreeEntry(
+            String name,
+            Optional<String> commit,
+            Optional<String> parent,
+            @JsonProperty("protected") boolean isProtected,
+            int descendants,
+            int depth,
+            int indent) {}
+
     /** A permanent name for a commit. It can be read wherever a branch can. */
     public record Tag(
             String graph,

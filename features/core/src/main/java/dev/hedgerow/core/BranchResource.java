@@ -48,6 +48,8 @@ public final class BranchResource {
     List<Route> routes() {
         return List.of(
                 Route.of(BranchEndpoints.LIST_BRANCHES, this::list),
+                Route.of(BranchEndpoints.SHOW_BRANCH, this::show),
+                Route.of(BranchEndpoints.SHOW_BRANCH_TREE, this::tree),
                 Route.of(BranchEndpoints.CREATE_BRANCH, this::create)
                         .needs(Privilege.WRITE, CREATE_BRANCH)
                         .unaudited("It names its creator, and its deletion has an entry"),
@@ -153,21 +155,37 @@ public final class BranchResource {
     }
 
     private History.Branches list(Call call, PageOfGraph request) {
-        Graph graph =
-                authorizer.graph(
-                        call.principal(), Privilege.READ, "list branches", request.graph());
+        Graph graph = forReading(call, request.graph());
         List<Branch> page = graph.branches(request.page().after(), request.page().limit());
         return new History.Branches(
                 graph.entry().name(),
-                page.stream().map(branch -> details(call.principal(), graph, branch)).toList(),
+                page.stream()
+                        .flatMap(branch ->
+                                BranchTree.unlessDeleted(
+                                        () -> details(call.principal(), graph, branch))
+                                        .stream())
+                        .toList(),
                 request.page().next(page, Branch::name));
+    }
+
+    private History.Branch show(Call call, OfBranch request) {
+        Graph graph = forReading(call, request.graph());
+        return details(call.principal(), graph, graph.branch(request.branch()));
+    }
+
+    private History.BranchTree tree(Call call, OfBranch request) {
+        Graph graph = forReading(call, request.graph());
+        return new History.BranchTree(
+                graph.entry().name(), new BranchTree(graph).layout(request.branch()));
+    }
+
+    private Graph forReading(Call call, String graph) {
+        return authorizer.graph(call.principal(), Privilege.READ, "list branches", graph);
     }
 
     /** A branch with its relation to its parent and to the caller. */
     private History.Branch details(Principal principal, Graph open, Branch branch) {
-
-        // A branch that starts at a tag can outlive its parent.
-        Optional<String> parent = branch.parent().filter(name -> open.findBranch(name).isPresent());
+        Optional<String> parent = branch.parent();
         var may = new ArrayList<String>();
         if (Authorizer.allows(principal, Privilege.WRITE, open.entry(), branch)
                 && Authorizer.mayCommit(principal, open, branch.name())) {
@@ -194,8 +212,14 @@ public final class BranchResource {
                 branch.rules().allowsSelfMerge(),
                 branch.rules().approvals(),
                 Optional.of(branch.actor()).filter(_ -> branch.rules().isPrivate()),
-                parent.map(name -> open.missingCommits(name, branch.name())).orElse(0),
-                parent.map(name -> open.missingCommits(branch.name(), name)).orElse(0),
+                parent.flatMap(name ->
+                                BranchTree.unlessDeleted(
+                                        () -> open.missingCommits(name, branch.name())))
+                        .orElse(0),
+                parent.flatMap(name ->
+                                BranchTree.unlessDeleted(
+                                        () -> open.missingCommits(branch.name(), name)))
+                        .orElse(0),
                 open.log(branch.name(), Optional.empty(), 1).stream()
                         .findFirst()
                         .map(last -> GraphViews.commit(last, true)),

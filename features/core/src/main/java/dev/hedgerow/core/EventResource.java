@@ -29,8 +29,8 @@ final class EventResource {
     private static final int RECENT = 50;
     private static final int GRAPHS_MAX = 20;
 
-    /** The maximum number of branches whose changes are signalled. */
-    private static final int WATCHED_MAX = 1_000;
+    /** A round reads the head of every branch, so a stream pauses for a multiple of its time. */
+    private static final int PAUSE_PER_ROUND = 4;
 
     private final Engine engine;
     private final Authorizer authorizer;
@@ -75,18 +75,23 @@ final class EventResource {
                                         : seen);
         return Reply.events(events -> {
             var sender = new ChangeEvents(events, before);
+            var clock = engine.environment().clock();
             try (var watch = watch(call.principal(), graphs)) {
                 while (events.open()) {
                     Principal now = call.reauthenticate();
                     CommitTimestamp at = engine.store().lastCommitted();
+                    long begin = clock.nanos();
+                    List<GraphChanges> changes =
+                            graphs.stream().map(name -> changes(now, name)).toList();
+                    long roundNanos = clock.nanos() - begin;
                     sender.send(
                             at,
-                            graphs.stream().map(name -> changes(now, name)).toList(),
+                            changes,
                             operations
                                     .list(now, Selection.ALL, Page.Request.first(RECENT))
                                     .operations());
                     // Many commits become one round of events.
-                    engine.environment().clock().sleep(PAUSE);
+                    clock.sleep(PAUSE.plusNanos(PAUSE_PER_ROUND * roundNanos));
                     while (events.open() && !watch.await(OperationResource.BEAT)) {
                         OperationResource.beat(call, events);
                     }
@@ -105,8 +110,9 @@ final class EventResource {
     private GraphChanges changes(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, Privilege.READ, WATCH_GRAPH, graph);
         var heads = new LinkedHashMap<String, CommitTimestamp>();
-        for (Branch branch : open.branches(Optional.empty(), WATCHED_MAX)) {
-            heads.put(branch.name(), open.head(branch.name()));
+        for (Branch branch : BranchTree.all(open)) {
+            BranchTree.unlessDeleted(() -> open.head(branch.name()))
+                    .ifPresent(head -> heads.put(branch.name(), head));
         }
         try (var now = engine.store().snapshot()) {
             return new GraphChanges(

@@ -23,5 +23,5 @@ public record Quotas(Quota tenant, Quota token, long tenantBytes) {
      * control.
      */
     public static final Quotas DEFAULT =
-            new Quotas(new Quota(10_000, 1_000, 896, 90), new Quota(10_000, 250, 256, 60), 0);
+            new Quotas(new Quota(10_000, 10_000, 896, 90), new Quota(10_000, 2_500, 256, 60), 0);
 }

@@ -42,6 +42,8 @@ public final class RestrictedTokens {
                     BranchEndpoints.LIST_BRANCHES,
                     BranchEndpoints.LIST_COMMITS,
                     BranchEndpoints.LIST_TAGS,
+                    BranchEndpoints.SHOW_BRANCH,
+                    BranchEndpoints.SHOW_BRANCH_TREE,
                     FleetEndpoints.SHOW_PLACEMENT,
                     GraphEndpoints.LIST_GRAPHS,
                     GraphEndpoints.SHOW_GRAPH,

@@ -30,7 +30,13 @@ final class EndpointsTest {
     private static final Map<String, List<String>> WITHOUT_COMMAND =
             Map.of(
                     "for the views of the console",
-                    List.of("BEGIN_SESSION", "WATCH_ALL", "CHECK_QUERY", "COMPARE", "SLOW_QUERIES"),
+                    List.of(
+                            "BEGIN_SESSION",
+                            "WATCH_ALL",
+                            "SHOW_BRANCH",
+                            "CHECK_QUERY",
+                            "COMPARE",
+                            "SLOW_QUERIES"),
                     "a program holds them across requests",
                     List.of(
                             "BEGIN_TRANSACTION",

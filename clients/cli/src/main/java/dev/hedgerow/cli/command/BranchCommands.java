@@ -6,13 +6,15 @@ import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
-import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code branch create|list|protect|unprotect|delete|unify}. */
 @Command(name = "branch", description = "Create, list, protect and delete branches")
-public final class BranchCommands implements PlainCommand.Group {
+public final class BranchCommands {
     private final Session session;
 
     public BranchCommands(Session session) {
@@ -61,26 +63,55 @@ public final class BranchCommands implements PlainCommand.Group {
                                         .formatted(b.name(), b.graph(), from, b.commit())));
     }
 
-    @Override
-    public List<PlainCommand> plainCommands() {
-        return List.of(
-                PlainCommand.of(
-                                "list",
-                                BranchEndpoints.LIST_BRANCHES,
-                                "List the branches of a graph and their heads")
-                        .listing(
-                                History.Branches::branches,
-                                Table.with(
-                                        column("BRANCH", History.Branch::name),
-                                        column("HEAD", History.Branch::commit),
-                                        column("FROM", branch -> branch.parent().orElse("")),
-                                        column("AT", branch -> branch.forkedAt().orElse("")),
-                                        column(
-                                                "CREATED",
-                                                branch -> TextFormat.moment(branch.createdAt())),
-                                        column("PROTECTED", BranchCommands::protection),
-                                        column("ENDS", BranchCommands::end)),
-                                "There are no branches."));
+    @Command(name = "list", description = "List the branches of a graph and their heads")
+    int list(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Option(names = "--tree", description = "Show each branch below its parent")
+                    boolean asTree) {
+        if (asTree) {
+            return session.answer(
+                    calls(graphAddress).branchTree(GraphAddress.MAIN),
+                    tree -> session.table(treeTable(tree.branches()), ""));
+        }
+        List<History.Branch> all = calls(graphAddress).branches();
+        var table =
+                Table.<History.Branch>with(
+                        column("BRANCH", History.Branch::name),
+                        column("HEAD", History.Branch::commit),
+                        column("FROM", branch -> branch.parent().orElse("")),
+                        column("AT", branch -> branch.forkedAt().orElse("")),
+                        column("CREATED", branch -> TextFormat.moment(branch.createdAt())),
+                        column("PROTECTED", BranchCommands::protection),
+                        column("ENDS", BranchCommands::end));
+        return session.answer(all, _ -> session.table(table.apply(all), "There are no branches."));
+    }
+
+    private static Table treeTable(List<History.TreeEntry> entries) {
+        var indents = new HashMap<String, Integer>();
+        entries.forEach(entry -> indents.put(entry.name(), entry.indent()));
+        // From the last row upwards: the columns whose line goes on to a fork further down.
+        var open = new BitSet();
+        var rows = new ArrayDeque<List<String>>();
+        for (History.TreeEntry entry : entries.reversed()) {
+            int from = entry.parent().map(indents::get).orElse(0);
+            var lines = new StringBuilder();
+            for (int i = 0; i < entry.indent(); i++) {
+                String passing = open.get(i) ? "│  " : "   ";
+                lines.append(i != from ? passing : open.get(i) ? "├─ " : "└─ ");
+            }
+            open.clear(entry.indent(), Integer.MAX_VALUE);
+            open.set(from);
+            rows.push(
+                    List.of(
+                            lines + entry.name(),
+                            Integer.toString(entry.depth()),
+                            entry.parent().orElse(""),
+                            entry.commit().orElse("deleted"),
+                            entry.isProtected() ? "yes" : ""));
+        }
+        Table table = Table.of("BRANCH", ">DEPTH", "FROM", "HEAD", "PROTECTED");
+        rows.forEach(table::row);
+        return table;
     }
 
     private static String protection(History.Branch branch) {

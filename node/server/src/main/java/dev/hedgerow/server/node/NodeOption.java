@@ -269,7 +269,7 @@ public enum NodeOption {
             "tenant-graphs", "10000", "1 to 50000", "The maximum number of graphs of a tenant."),
     TENANT_BRANCHES(
             "tenant-branches",
-            "1000",
+            "10000",
             "1 to 50000",
             "The maximum number of branches of a graph, without `main`."),
     TENANT_STORAGE(
@@ -297,7 +297,7 @@ public enum NodeOption {
             "The maximum number of existing graphs that one token, or one user with all tokens, has created."),
     TOKEN_BRANCHES(
             "token-branches",
-            "250",
+            "2500",
             "1 to 50000",
             "The maximum number of existing branches of a graph that one token, or one user with all tokens and agents, "
                     + "has created. Keep it below `tenant-branches`, so that no caller can fill a graph."),

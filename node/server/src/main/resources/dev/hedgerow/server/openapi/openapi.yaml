@@ -206,6 +206,16 @@ paths:
         "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Branch"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/branches/{branch}:
+    get:
+      tags: [Branch]
+      operationId: showBranch
+      description: "Shows a branch, with its relation to its parent."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: branch, in: path, required: true, schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Branch"}}}}
+        default: {$ref: "#/components/responses/problem"}
     put:
       tags: [Branch]
       operationId: changeBranch
@@ -228,6 +238,17 @@ paths:
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Branch"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/branches/{branch}/tree:
+    get:
+      tags: [Branch]
+      operationId: showBranchTree
+      description: "Lists a branch with all its forks and theirs, in one response. The tree of `main` has every branch. It compares no branches, so it is much cheaper than their list."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: branch, in: path, required: true, schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/BranchTree"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/tags:
     get:
@@ -2477,6 +2498,13 @@ components:
         graph: {type: string}
         branches: {type: array, items: {$ref: "#/components/schemas/Branch"}}
         next: {type: string}
+    BranchTree:
+      description: "A branch with all its forks and theirs."
+      type: object
+      required: [graph, branches]
+      properties:
+        graph: {type: string}
+        branches: {type: array, items: {$ref: "#/components/schemas/TreeEntry"}, description: "Depth first. Among the forks of a branch, the one that changed last is first, and one that is not indented is last."}
     Capacity:
       description: "The maximum number of graphs, and the disk and memory of an instance."
       type: object
@@ -4884,6 +4912,18 @@ components:
         source: {type: string}
         destination: {type: string}
         graphs: {type: integer}
+    TreeEntry:
+      description: "A branch in a tree."
+      type: object
+      required: [name, protected, descendants, depth, indent]
+      properties:
+        name: {type: string}
+        commit: {type: string, description: "Its head; absent if it was deleted while the tree was read"}
+        parent: {type: string}
+        protected: {type: boolean}
+        descendants: {type: integer, description: "The number of its forks and of theirs, which are the next entries"}
+        depth: {type: integer, description: "The number of forks from the root of the tree to it"}
+        indent: {type: integer, description: "Its column in a drawing, less than 20. It is that of its parent for a fork that continues a long line, and otherwise one more."}
     UndeleteGraph:
       description: "A request to undelete a graph."
       type: object

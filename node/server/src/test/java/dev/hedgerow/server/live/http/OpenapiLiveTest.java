@@ -331,6 +331,8 @@ class OpenapiLiveTest {
             String graph = "/v1/graphs/tour";
             recorded("createBranch", server.post(graph + "/branches", Map.of("name", "try")));
             recorded("listBranches", server.get(graph + "/branches"));
+            recorded("showBranch", server.get(graph + "/branches/try"));
+            recorded("showBranchTree", server.get(graph + "/branches/main/tree"));
             var open = Map.of("protected", false);
             String path = graph + "/branches/try";
             recorded("changeBranch", server.ask(server.token(), "PUT", path, open));
