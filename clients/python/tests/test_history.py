@@ -126,3 +126,14 @@ def test_progress_bar_leaves_an_empty_line(monkeypatch: pytest.MonkeyPatch) -> N
     assert first == "load  ██████░░░░░░░░░░░░░░░░░░  25%  1,000 of 4,000 rows  1 s"
     assert second.strip() == "load  5 files  2 s"
     assert not end.strip()
+
+
+def test_branches_are_deleted_in_any_order_or_with_their_forks(shop: Graph) -> None:
+    for name, parent in ("try/a", "main"), ("b", "try/a"), ("c", "b"), ("d", "c"):
+        shop.create_branch(name, parent)
+
+    shop.delete_branch("b")
+    assert {each.name: each.parent for each in shop.branches()}["c"] == "try/a"
+
+    assert shop.delete_branch_tree("try/a") == 3
+    assert [each.name for each in shop.branches()] == ["main"]

@@ -468,9 +468,18 @@ class Graph:
         return Rules(self._transport, self.name)
 
     def delete_branch(self, name: str, *, key: str | None = None) -> Branch:
-        """Deletes a branch. Returns its last state."""
+        """Deletes a branch, whose forks get its parent as theirs. Returns its last state."""
         call = Call("DELETE", self._path("branches", name), key=key or new_key())
         return build(Branch, self._transport.json(call))
+
+    def delete_branch_tree(self, name: str, *, key: str | None = None) -> int:
+        """Deletes a branch with all its forks and theirs. Returns their number, with the branch.
+
+        Nothing is deleted if one of them is protected, standing, under review, or not yours to
+        delete.
+        """
+        call = Call("DELETE", self._path("branches", name, "tree"), key=key or new_key())
+        return int(self._transport.json(call)["branches"])
 
     def commits(self, at: str = "main", *, limit: int = 100) -> list[Commit]:
         """The newest commits of a branch, newest first."""

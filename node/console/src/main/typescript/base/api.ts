@@ -775,6 +775,14 @@ export interface DeletedTag {
     commit: string;
 }
 
+/** A branch that was deleted with its forks. */
+export interface DeletedTree {
+    graph: string;
+    name: string;
+    /** How many the request has deleted, with this one */
+    branches: number;
+}
+
 /** One commit of a feed, with its changed rows. */
 export interface Delta {
     commit: string;
@@ -1267,7 +1275,7 @@ export interface LeftOut {
 
 /** When a branch is deleted. */
 export interface Lifetime {
-    /** After its last commit, unless it is protected, or has an open review, a release, an operation or a fork */
+    /** After its last commit, unless it is protected, or has an open review, a release or an operation */
     ttlSeconds?: number;
     /** By its merge, unless it has got another commit */
     deleteOnMerge?: boolean;

@@ -125,6 +125,13 @@ function BranchDetails({ graph, entry, branch, branches, reviews }: BranchOption
                 {parent && branch.may.includes("write") && (
                     <DeleteButton label="Delete" question={`Delete ${name}?`} run={() => remove("")} />
                 )}
+                {parent && branch.may.includes("write") && entry.descendants > 0 && (
+                    <DeleteButton
+                        label="Delete with forks"
+                        question={`Delete ${name} and ${plural(entry.descendants, "fork")}?`}
+                        run={() => remove("/tree")}
+                    />
+                )}
             </div>
             {error && <Failure error={error} />}
             {branches.length > 1 && (
@@ -340,7 +347,6 @@ export default function BranchesView({ graph }: { graph: string }) {
             {(all.length > PAGE || filter) && (
                 <input
                     className="filter"
-                    type="search"
                     aria-label="Find a branch"
                     placeholder={`Find among ${count(all.length)}`}
                     value={filter}

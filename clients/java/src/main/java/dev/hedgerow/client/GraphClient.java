@@ -133,6 +133,12 @@ public final class GraphClient {
         return transport.call(BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(graph, body));
     }
 
+    /** Deletes a branch with all its forks and theirs. */
+    public History.DeletedTree deleteBranchTree(String name) {
+        return transport.call(BranchEndpoints.DELETE_BRANCH_TREE, new OfBranch(graph, name));
+    }
+
+    /** Deletes a branch. Its forks get its parent as theirs. */
     public History.Branch deleteBranch(String name) {
         return transport.call(BranchEndpoints.DELETE_BRANCH, new OfBranch(graph, name));
     }

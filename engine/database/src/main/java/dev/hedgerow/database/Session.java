@@ -273,10 +273,10 @@ public final class Session {
     }
 
     /**
-     * Deletes a branch of the graph. Its open transactions fail.
+     * Deletes a branch of the graph. Its open transactions fail. Its forks keep their rows and
+     * history, and get its parent as theirs.
      *
-     * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE for main, and for the parent of other
-     *     branches
+     * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE for main
      */
     public void deleteBranch(String name) {
         var _ =

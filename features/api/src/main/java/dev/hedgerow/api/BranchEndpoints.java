@@ -48,10 +48,25 @@ public interface BranchEndpoints {
 
     record ChangeBranchRequest(String graph, String branch, History.ChangeBranch body) {}
 
-    /** Deletes a branch. The response has its last commit. */
+    /**
+     * Deletes a branch, and closes the reviews from and into it. Its forks keep their rows and
+     * history, and get its parent as theirs. The response has its last commit.
+     */
     Endpoint<OfBranch, History.Branch> DELETE_BRANCH =
             Endpoint.delete(
                     "/v1/graphs/{graph}/branches/{branch}", OfBranch.class, History.Branch.class);
+
+    /**
+     * Deletes a branch with all its forks and theirs, but nothing unless the caller may delete
+     * each, and none is protected, standing or under review. A tree that does not fit into one
+     * transaction is deleted leaves first. An obstacle that arises meanwhile stops that, and the
+     * problem has the number of branches that are gone in {@code deleted}.
+     */
+    Endpoint<OfBranch, History.DeletedTree> DELETE_BRANCH_TREE =
+            Endpoint.delete(
+                    "/v1/graphs/{graph}/branches/{branch}/tree",
+                    OfBranch.class,
+                    History.DeletedTree.class);
 
     record OfBranch(String graph, String branch) {}
 

@@ -84,6 +84,13 @@ public final class History {
             int depth,
             int indent) {}
 
+    /**
+     * A branch that was deleted with its forks.
+     *
+     * @param branches how many the request has deleted, with this one
+     */
+    public record DeletedTree(String graph, String name, int branches) {}
+
     /** A permanent name for a commit. It can be read wherever a branch can. */
     public record Tag(
             String graph,

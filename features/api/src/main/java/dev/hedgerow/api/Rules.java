@@ -56,7 +56,7 @@ public final class Rules {
      * When a branch is deleted.
      *
      * @param ttlSeconds after its last commit, unless it is protected, or has an open review, a
-     *     release, an operation or a fork
+     *     release or an operation
      * @param deleteOnMerge by its merge, unless it has got another commit
      */
     public record Lifetime(

@@ -170,7 +170,7 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
             }
             return isDeleted;
         } catch (HedgerowException e) {
-            // it has a fork, or is in use right now
+            // it is main, or is in use right now
             if (!List.of(Failure.WRONG_STATE, Failure.LOCKED, Failure.TRANSACTION_CONFLICT)
                     .contains(e.failure())) {
                 throw e;
@@ -195,7 +195,7 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
     private boolean isNeeded(Transaction tx, Graph graph, Branch branch) {
         return branch.rules().isProtected()
                 || reviews.get()
-                        .filter(log -> log.hasOpen(tx, graph.id(), branch.name()))
+                        .filter(log -> log.underReview(tx, graph.id()).contains(branch.name()))
                         .isPresent()
                 || Releases.find(tx, graph, branch.name()).isPresent()
                 || engine.operations()

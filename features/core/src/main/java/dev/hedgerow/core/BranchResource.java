@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 public final class BranchResource {
     private static final String CREATE_BRANCH = "create a branch";
     private static final String PROTECT_BRANCH = "protect a branch";
-    private static final String DELETE_BRANCH = "delete a branch";
+    static final String DELETE_BRANCH = "delete a branch";
 
     private final Engine engine;
     private final Authorizer authorizer;
@@ -57,6 +57,9 @@ public final class BranchResource {
                         .needs(Privilege.ADMINISTER, PROTECT_BRANCH)
                         .auditedByItself(),
                 Route.of(BranchEndpoints.DELETE_BRANCH, this::delete)
+                        .needs(Privilege.WRITE, DELETE_BRANCH)
+                        .auditedByItself(),
+                Route.of(BranchEndpoints.DELETE_BRANCH_TREE, this::deleteTree)
                         .needs(Privilege.WRITE, DELETE_BRANCH)
                         .auditedByItself());
     }
@@ -293,6 +296,30 @@ public final class BranchResource {
         return delete(call.principal(), request.graph(), request.branch(), call.key());
     }
 
+    private History.DeletedTree deleteTree(Call call, OfBranch request) {
+        Principal principal = call.principal();
+        Graph open = authorizer.graph(principal, Privilege.WRITE, DELETE_BRANCH, request.graph());
+        var deletion =
+                new TreeDeletion(
+                        engine,
+                        authorizer.audit(),
+                        once.of(open.id()),
+                        reviews,
+                        principal,
+                        open,
+                        request.branch(),
+                        branch -> checkDeletion(principal, open, branch.name()));
+        return new History.DeletedTree(
+                open.entry().name(), request.branch(), deletion.run(call.key()));
+    }
+
+    private void checkDeletion(Principal principal, Graph open, String name) {
+        var _ =
+                authorizer.change(
+                        principal, Privilege.WRITE, DELETE_BRANCH, open.id().value(), name);
+        authorizer.checkDeletion(principal, DELETE_BRANCH, open.branch(name));
+    }
+
     /** Deletes a branch, and closes the reviews from and into it. */
     public History.Branch delete(
             Principal principal, String graph, String name, Optional<String> key) {
@@ -306,15 +333,7 @@ public final class BranchResource {
                                 key,
                                 "delete branch %s %s".formatted(open.id(), name),
                                 tx -> {
-                                    var _ =
-                                            authorizer.change(
-                                                    principal,
-                                                    Privilege.WRITE,
-                                                    DELETE_BRANCH,
-                                                    open.id().value(),
-                                                    name);
-                                    authorizer.checkDeletion(
-                                            principal, DELETE_BRANCH, open.branch(name));
+                                    checkDeletion(principal, open, name);
                                     String head = open.head(name).toString();
                                     reviews.ifPresent(
                                             log -> log.auditClosing(tx, principal, open, name));

@@ -124,7 +124,8 @@ final class BranchTree {
                             next.depth(),
                             next.indent()));
             var indented = new ArrayList<>(node.forks());
-            node.forks().stream()
+            // Of equal ones the oldest, so that the latest stays first.
+            node.forks().reversed().stream()
                     .max(Comparator.comparingInt(Node::descendants))
                     .filter(heavy -> heavy.height() >= LONG_LINE)
                     .ifPresent(heavy -> {

@@ -83,6 +83,7 @@ public final class RestrictedTokens {
                     // It creates and deletes its branches, and changes them.
                     BranchEndpoints.CREATE_BRANCH,
                     BranchEndpoints.DELETE_BRANCH,
+                    BranchEndpoints.DELETE_BRANCH_TREE,
                     BranchEndpoints.REVERT_TO,
                     ImportEndpoints.END_IMPORT,
                     ImportEndpoints.LOAD_IMPORT,

@@ -7,6 +7,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.Map;
+import java.util.Set;
 
 /** What branches and events need to know of the reviews of a graph, which a feature keeps. */
 public interface ReviewLog {
@@ -15,8 +16,8 @@ public interface ReviewLog {
     /** Whether a review from the branch has not ended. */
     boolean hasOpenFrom(Reader reader, GraphId graph, String branch);
 
-    /** Whether a review from or into the branch has not ended. It reads all open reviews. */
-    boolean hasOpen(Reader reader, GraphId graph, String branch);
+    /** The sources and targets of the reviews that have not ended. It reads all of these. */
+    Set<String> underReview(Reader reader, GraphId graph);
 
     /** Writes the entries of the reviews that the deletion of a branch is about to close. */
     void auditClosing(Transaction tx, Principal principal, Graph graph, String branch);

@@ -119,15 +119,19 @@ record ForeignCommits(Core core) {
 
     /**
      * A token can be given a branch of another owner by its name. What it merged into that would
-     * pass as the work of this owner.
+     * pass as the work of this owner. The owner has chosen only the first parent, and main has no
+     * pending work.
      */
     private static void requireNoDisguise(Principal principal, Branch into, String from) {
+        boolean isChosen =
+                into.parent().filter(parent -> !parent.equals(from)).isEmpty()
+                        && (!into.isReparented() || from.equals(Branch.MAIN));
         if (RestrictedTokens.includes(principal)
                 && !into.owner().equals(Principal.person(principal.actor()))
-                && into.parent().filter(parent -> !parent.equals(from)).isPresent()) {
+                && !isChosen) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The branch %s belongs to %s, so the token of %s may merge only its parent into it: cherry-pick the wanted commits of %s"
+                    "The branch %s belongs to %s, so the token of %s may merge only its parent into it, and a new parent only if that is main: cherry-pick the wanted commits of %s"
                             .formatted(into.name(), into.owner(), principal.actor(), from));
         }
     }

@@ -577,10 +577,22 @@ final class MergeResource {
         if (outcome instanceof MergeOutcome.Merged merged
                 && !merged.replayed()
                 && graph.findBranch(request.from())
-                        .flatMap(Branch::parent)
-                        .equals(Optional.of(request.into()))) {
+                        .filter(from ->
+                                graph.findBranch(request.into())
+                                        .filter(into -> ends(into, from))
+                                        .isPresent())
+                        .isPresent()) {
             core.branches().expiry().merged(graph, request.from(), head);
         }
+    }
+
+    /** A deletion can make anybody's branch the parent, which must not give them this right. */
+    private static boolean ends(Branch into, Branch from) {
+        return from.parent().equals(Optional.of(into.name()))
+                && (!from.isReparented()
+                        || into.name().equals(Branch.MAIN)
+                        || into.rules().isProtected()
+                        || into.actor().equals(from.actor()));
     }
 
     static String message(StoredReview review) {

@@ -17,6 +17,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The reviews of a graph, their decisions and notes, and its rules for merges. */
@@ -61,8 +62,8 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
     }
 
     @Override
-    public boolean hasOpen(Reader reader, GraphId graph, String branch) {
-        return !ReviewStore.openOf(reader, graph, branch).isEmpty();
+    public Set<String> underReview(Reader reader, GraphId graph) {
+        return ReviewStore.underReview(reader, graph);
     }
 
     @Override

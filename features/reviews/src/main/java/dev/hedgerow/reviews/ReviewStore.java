@@ -26,6 +26,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -254,6 +255,16 @@ final class ReviewStore {
                         1,
                         Reader.Direction.ASCENDING)
                 .isEmpty();
+    }
+
+    static Set<String> underReview(Reader reader, GraphId graph) {
+        var branches = new HashSet<String>();
+        for (Reader.Entry entry :
+                reader.stream(KeyRange.below(SERVICE, Tuple.of("open-review", graph.value())))) {
+            Tuple key = entry.key().tuple();
+            branches.addAll(List.of(key.string(2), key.string(3)));
+        }
+        return branches;
     }
 
     /** The ids of the open reviews from and into a branch. */

@@ -148,9 +148,8 @@ record RefreshSource(
                             branch,
                             Optional.empty());
         } catch (HedgerowException e) {
-            // a user has deleted it, or needs it for a branch of their own
-            if (!Set.of(Failure.BRANCH_NOT_FOUND, Failure.GRAPH_NOT_FOUND, Failure.WRONG_STATE)
-                    .contains(e.failure())) {
+            // a user has deleted it
+            if (!Set.of(Failure.BRANCH_NOT_FOUND, Failure.GRAPH_NOT_FOUND).contains(e.failure())) {
                 throw e;
             }
         }

@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param name unique in the graph while the branch exists
  * @param parent the branch from which it was created or, once that is deleted, the parent of that
  *     one; empty for main
+ * @param isReparented whether the branch from which it was created is deleted. Its creator has then
+ *     not chosen its parent, so no right may follow from that.
  * @param fork the newest commit that it inherits from its parent
  * @param created the commit that created it, whose time is the time of creation
  * @param actor who created it
@@ -21,6 +23,7 @@ import java.util.Optional;
 public record Branch(
         String name,
         Optional<String> parent,
+        boolean isReparented,
         CommitTimestamp fork,
         CommitTimestamp created,
         String actor,

@@ -153,6 +153,12 @@ final class ConsoleTest {
 
     @Test
     @LongTier
+    void treeOfThousandsOfBranchesWorksInABrowser() throws IOException {
+        assertThat(run("tree.js", PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    @Test
+    @LongTier
     void reviewWorksInABrowser() throws IOException {
         assertThat(run("review.js", PackagedNode.distribution())).endsWith(PASSED);
     }

@@ -174,12 +174,19 @@ public final class BranchCommands {
                 b -> session.print("Unprotected branch %s of %s".formatted(name, b.graph())));
     }
 
-    @Command(name = "delete", description = "Delete a branch")
+    @Command(name = "delete", description = "Delete a branch; its forks get its parent")
     int delete(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--with-forks",
+                            description = "Also delete all branches below it, or nothing")
+                    boolean withForks,
             @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes)
             throws IOException {
+        if (withForks) {
+            return deleteTree(calls(graphAddress), name, yes);
+        }
         if (!yes && !Confirmation.given(session, name, "its commits")) {
             return 1;
         }
@@ -189,6 +196,26 @@ public final class BranchCommands {
                         session.print(
                                 "Deleted branch %s of %s, was %s"
                                         .formatted(name, b.graph(), b.commit())));
+    }
+
+    private int deleteTree(GraphClient graph, String name, boolean yes) throws IOException {
+        if (!yes) {
+            int forks = graph.branchTree(name).branches().getFirst().descendants();
+            if (!Confirmation.given(session, name, "its " + TextFormat.plural(forks, "fork"))) {
+                return 1;
+            }
+        }
+        return session.answer(
+                graph.deleteBranchTree(name),
+                tree ->
+                        session.print(
+                                "Deleted branch %s of %s and %s"
+                                        .formatted(
+                                                name,
+                                                tree.graph(),
+                                                TextFormat.plural(
+                                                        Math.max(0, tree.branches() - 1),
+                                                        "fork"))));
     }
 
     @Command(

@@ -247,6 +247,7 @@ public final class Branches {
         return new Branch(
                 branch.name(),
                 branch.parent(),
+                branch.isReparented(),
                 branch.fork(),
                 commitTimestamp,
                 branch.actor(),

@@ -86,6 +86,7 @@ public record BranchRecord(
         return new Branch(
                 name,
                 parent.map(Ancestor::name),
+                parent.filter(each -> !isForkOf(each.branch())).isPresent(),
                 parent.map(Ancestor::upTo).orElse(CommitTimestamp.ZERO),
                 created,
                 actor,

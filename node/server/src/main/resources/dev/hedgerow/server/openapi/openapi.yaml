@@ -231,7 +231,7 @@ paths:
     delete:
       tags: [Branch]
       operationId: deleteBranch
-      description: "Deletes a branch. The response has its last commit."
+      description: "Deletes a branch, and closes the reviews from and into it. Its forks keep their rows and history, and get its parent as theirs. The response has its last commit."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: branch, in: path, required: true, schema: {type: string}}
@@ -249,6 +249,17 @@ paths:
         - {name: branch, in: path, required: true, schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/BranchTree"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [Branch]
+      operationId: deleteBranchTree
+      description: "Deletes a branch with all its forks and theirs, but nothing unless the caller may delete each, and none is protected, standing or under review. A tree that does not fit into one transaction is deleted leaves first. An obstacle that arises meanwhile stops that, and the problem has the number of branches that are gone in `deleted`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: branch, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/DeletedTree"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/tags:
     get:
@@ -3022,6 +3033,14 @@ components:
         graph: {type: string}
         name: {type: string}
         commit: {type: string}
+    DeletedTree:
+      description: "A branch that was deleted with its forks."
+      type: object
+      required: [graph, name, branches]
+      properties:
+        graph: {type: string}
+        name: {type: string}
+        branches: {type: integer, description: "How many the request has deleted, with this one"}
     Delta:
       description: "One commit of a feed, with its changed rows."
       type: object
@@ -3448,7 +3467,7 @@ components:
       description: "When a branch is deleted."
       type: object
       properties:
-        ttlSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "After its last commit, unless it is protected, or has an open review, a release, an operation or a fork"}
+        ttlSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "After its last commit, unless it is protected, or has an open review, a release or an operation"}
         deleteOnMerge: {type: boolean, description: "By its merge, unless it has got another commit"}
       additionalProperties: false
     LoadForm:

@@ -230,6 +230,8 @@ final class AuditTest {
         String empty = admin("POST /graphs/r/reviews", "{'from': 'x'}").text("id");
         leaves("merge a review", "POST /graphs/r/reviews/%s/merge".formatted(empty), "{}");
         leaves("delete a branch", "DELETE /graphs/r/branches/x", "");
+        admin("POST /graphs/r/branches", "{'name': 'root'}");
+        leaves("delete a branch", "DELETE /graphs/r/branches/root/tree", "");
         ofCommitsWithoutAReview();
         leaves("change a release", "POST /graphs/r/release", "{'action': 'promote'}");
         admin("POST /graphs/r/lock", "{'holder': 'h'}");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.cli.Main;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.core.Quotas;
+import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
@@ -132,11 +133,15 @@ final class DelegationTest {
         allow("quinn", "write", "*");
         List<String> callers = List.of(quinn, tokenOf(quinn, "a", ""), tokenOf(quinn, "b", ""));
         int limit = Quotas.DEFAULT.token().branches();
-        IntStream.range(0, limit)
+        var graph = server.node().core().graphs().find("default", "quota").orElseThrow();
+        for (int i = callers.size(); i < limit; i++) {
+            var _ = graph.createBranch(CreateBranch.of("b" + i, "quinn"));
+        }
+        IntStream.range(0, callers.size())
                 .forEach(i ->
                         ok(
                                 ask(
-                                        callers.get(i % 3),
+                                        callers.get(i),
                                         "POST /graphs/quota/branches",
                                         "{'name': 'b%d'}".formatted(i))));
 

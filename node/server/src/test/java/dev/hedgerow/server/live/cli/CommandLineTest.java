@@ -102,6 +102,47 @@ final class CommandLineTest {
         assertThat(wrong).isEmpty();
     }
 
+    @Test
+    void branchesAreShownAndDeletedAsATree() {
+        script(
+                """
+                graph create forest
+                branch create forest a
+                branch create forest a1 --from a
+                branch create forest a2 --from a
+                branch create forest l1
+                branch create forest l2 --from l1
+                branch create forest l3 --from l2
+                branch create forest l4 --from l3
+                branch create forest l5 --from l4
+                branch create forest b
+                """);
+        assertThat(
+                        run(List.of("branch", "list", "forest", "--tree"))
+                                .replaceAll(" +co_\\w+| +HEAD.*", ""))
+                .isEqualTo(
+                        """
+                        BRANCH          DEPTH  FROM
+                        main                0
+                        ├─ b                1  main
+                        ├─ a                1  main
+                        │  ├─ a2            2  a
+                        │  └─ a1            2  a
+                        l1                  1  main
+                        └─ l2               2  l1
+                           └─ l3            3  l2
+                              └─ l4         4  l3
+                                 └─ l5      5  l4
+                        """);
+        script(
+                """
+                branch delete forest l2 --yes => Deleted branch l2
+                branch list forest --tree => └─ l3 +2 +l1
+                branch delete forest l1 --with-forks => exit .*l1 and its 3 forks: add --yes
+                branch delete forest l1 --with-forks --yes => Deleted branch l1 of forest and 3 forks
+                """);
+    }
+
     private static String piped(String input, String... words) {
         InputStream standard = System.in;
         System.setIn(new ByteArrayInputStream(input.getBytes(UTF_8)));

@@ -156,7 +156,7 @@ class IdempotencyTest {
         return writes;
     }
 
-    private static void branches(Map<String, Write> writes, String towns) {
+    private void branches(Map<String, Write> writes, String towns) {
         put(
                 writes,
                 "PUT /v1/graphs/{graph}/branches/{branch}",
@@ -166,6 +166,11 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}/branches/{branch}",
                 new Write(towns + "/branches/old", null, towns + "/branches/made", null));
+        server.post(towns + "/branches", Map.of("name", "root"));
+        writes.put(
+                "DELETE /v1/graphs/{graph}/branches/{branch}/tree",
+                new Write(
+                        towns + "/branches/root/tree", null, towns + "/branches/made/tree", null));
     }
 
     private void automation(Map<String, Write> writes) {

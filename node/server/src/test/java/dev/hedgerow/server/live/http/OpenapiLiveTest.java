@@ -349,6 +349,8 @@ class OpenapiLiveTest {
             assertThat(merged).contains("event: written");
             conflict(graph);
             recorded("deleteBranch", server.delete(graph + "/branches/try"));
+            server.post(graph + "/branches", Map.of("name", "tree"));
+            recorded("deleteBranchTree", server.delete(graph + "/branches/tree/tree"));
         }
 
         private void reviews(String graph) {

@@ -370,8 +370,22 @@ final class GraphRulesTest {
 
         assertThat(branches())
                 .containsOnlyKeys(
-                        Stream.concat(all.stream().skip(1), Stream.of("main", "fork", "agent/long"))
+                        Stream.concat(
+                                        all.subList(1, 4).stream(),
+                                        Stream.of("main", "fork", "agent/long"))
                                 .toList());
+        assertThat(Objects.requireNonNull(branches().get("fork")).get("parent").asString())
+                .isEqualTo("main");
+        assertThat(
+                        ok(server.cypher(
+                                        server.token(),
+                                        name,
+                                        "fork",
+                                        "MATCH (f:Fact) RETURN count(f)"))
+                                .json()
+                                .at("/rows/0/0")
+                                .asInt())
+                .isEqualTo(2);
         assertThat(Objects.requireNonNull(branches().get("agent/long")).has("expiresAt")).isTrue();
         assertThat(ok(server.get(graph + "/schedules")).body())
                 .contains("\"action\":\"expire-branches\"");
