@@ -8,6 +8,7 @@ import dev.hedgerow.simulation.WorkloadStatistics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ final class ClientHistory {
     private final Set<String> dropped = new TreeSet<>();
     private final Map<ModelKey, CommitTimestamp> versions = new TreeMap<>();
     private final List<CommitTimestamp> commits = new ArrayList<>();
+    private final Map<CommitTimestamp, String> branchesOfCommits = new TreeMap<>();
     private final WorkloadStatistics.Counts counts = new WorkloadStatistics.Counts();
     private ObservedCommits observedCommits = new ObservedCommits(CommitTimestamp.ZERO, Map.of());
 
@@ -71,12 +73,18 @@ final class ClientHistory {
                 : Optional.of(commits.get(random.nextInt(commits.size())));
     }
 
+    /** The branch of one of the {@link #earlier} commits. */
+    String branchOf(CommitTimestamp commit) {
+        return Objects.requireNonNull(branchesOfCommits.get(commit));
+    }
+
     /** Records a write or merge on the branch, at the commit. */
     void done(Request request, String branch, CommitTimestamp commit, boolean changed) {
         answer(request, commit, changed);
         observedCommits = observedCommits.with(branch, commit);
         if (changed) {
             commits.add(commit);
+            branchesOfCommits.put(commit, branch);
         }
     }
 

@@ -35,7 +35,7 @@ sealed interface Command {
     /** A new branch. */
     record Fork(String name, ViewAddress from) implements Command {}
 
-    /** Deletes a branch that no other client uses. */
+    /** Deletes a branch that is never merged, but can have forks. */
     record Drop(String name) implements Command {}
 
     /**

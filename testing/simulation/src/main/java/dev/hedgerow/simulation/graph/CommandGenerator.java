@@ -60,12 +60,16 @@ final class CommandGenerator {
     }
 
     private ViewAddress origin() {
+        List<String> parents =
+                !clientHistory.spare().isEmpty() && random.nextInt(3) == 0
+                        ? clientHistory.spare()
+                        : clientHistory.branches();
         var past =
                 random.nextInt(3) == 0
                         ? clientHistory.earlier(random)
                         : Optional.<CommitTimestamp>empty();
         return past.<ViewAddress>map(ViewAddress.AtCommit::new)
-                .orElseGet(() -> new ViewAddress.Head(one(clientHistory.branches())));
+                .orElseGet(() -> new ViewAddress.Head(one(parents)));
     }
 
     private Command drop() {
@@ -81,7 +85,7 @@ final class CommandGenerator {
         return new Command.Merge(from, one(names), winner);
     }
 
-    private Command write(String branch) {
+    Command write(String branch) {
         var lines = new ArrayList<Command.RowChange>();
         for (int left = random.nextInt(1, 5); left > 0; left--) {
             lines.add(line());

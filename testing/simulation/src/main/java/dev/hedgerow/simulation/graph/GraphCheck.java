@@ -19,6 +19,7 @@ final class GraphCheck {
     private final HistoryChecker historyChecker;
     private final ReferenceModel referenceModel = new ReferenceModel();
     private final Map<String, Request> requests = new LinkedHashMap<>();
+    private final Map<String, ViewAddress> origins = new TreeMap<>();
     private final Map<String, CommitTimestamp> happened = new TreeMap<>();
     private final Map<CommitTimestamp, Integer> schemas = new TreeMap<>();
 
@@ -26,6 +27,11 @@ final class GraphCheck {
         this.clientHistory = clientHistory;
         this.historyChecker = new HistoryChecker(graph);
         clientHistory.requests().forEach(request -> requests.put(request.actor(), request));
+        for (Request request : clientHistory.requests()) {
+            if (request.act() instanceof Command.Fork(String name, ViewAddress from)) {
+                origins.put(name, from);
+            }
+        }
     }
 
     void run() {
@@ -78,6 +84,10 @@ final class GraphCheck {
         var request = by(branch.actor());
         happened(request, branch.created());
         String parent = branch.parent().orElseThrow();
+        if (!isLive(forkedFrom(branch.name()))) {
+            forkOfDeleted(request, branch);
+            return;
+        }
         if (request.act() instanceof Command.Fork(var _, ViewAddress from)) {
             boolean right =
                     switch (from) {
@@ -95,11 +105,51 @@ final class GraphCheck {
         referenceModel.fork(branch.name(), parent, branch.fork(), branch.created());
     }
 
+    private boolean isLive(String branch) {
+        return historyChecker.branches().containsKey(branch);
+    }
+
+    /** The branch that a client has asked to fork. */
+    private String forkedFrom(String name) {
+        ViewAddress from = Objects.requireNonNull(origins.get(name));
+        return from instanceof ViewAddress.AtCommit(CommitTimestamp at)
+                ? clientHistory.branchOf(at)
+                : ((ViewAddress.Head) from).branch();
+    }
+
+    /**
+     * The branch has lost its fork point with its parent, so its log has to tell where it began.
+     */
+    private void forkOfDeleted(Request request, Branch branch) {
+        String first = forkedFrom(branch.name());
+        String nearest = first;
+        while (!isLive(nearest)) {
+            nearest = forkedFrom(nearest);
+        }
+        Commit origin = historyChecker.origin(branch.name());
+        boolean beginsRight =
+                origins.get(branch.name()) instanceof ViewAddress.AtCommit(CommitTimestamp at)
+                        ? origin.id().equals(at)
+                        : !request.before().head(first).isAfter(origin.id());
+        InvariantViolation.unless(
+                beginsRight && branch.parent().equals(Optional.of(nearest)),
+                "%s made %s at %s, whose nearest ancestor is %s",
+                request,
+                branch,
+                origin,
+                nearest);
+        referenceModel.fork(branch.name(), origin.branch(), origin.id(), branch.created());
+    }
+
     private void commit(Commit commit) {
         schemas.put(commit.id(), commit.schemaVersion());
         if (commit.actor().equals(TestSchema.FOUNDER)) {
             referenceModel.commit(commit.branch(), commit.id(), BranchState.EMPTY);
             return;
+        }
+        if (!referenceModel.has(commit.branch())) {
+            Commit origin = historyChecker.origin(commit.branch());
+            referenceModel.fork(commit.branch(), origin.branch(), origin.id(), commit.id());
         }
         var request = by(commit.actor());
         happened(request, commit.id());
@@ -184,7 +234,7 @@ final class GraphCheck {
         for (var answer : request.answers()) {
             switch (answer) {
                 case Request.Answer.Done(CommitTimestamp commit, boolean changed) -> {
-                    if (referenceModel.has(branch(request.act()))) {
+                    if (isLive(branch(request.act()))) {
                         checkDone(request, commit, changed);
                     }
                 }
@@ -232,8 +282,7 @@ final class GraphCheck {
      * Checks a refusal: at some time between request and response, its reason must have been true.
      */
     private void checkRefused(Request request, Class<?> how, CommitTimestamp until) {
-        if (!(request.act() instanceof Command.Merge
-                || referenceModel.has(branch(request.act())))) {
+        if (!(request.act() instanceof Command.Merge || isLive(branch(request.act())))) {
             return;
         }
         CommitTimestamp first = request.before().anything();

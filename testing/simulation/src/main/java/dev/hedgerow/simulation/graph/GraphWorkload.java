@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation.graph;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.LoadRequest;
@@ -28,6 +29,10 @@ final class GraphWorkload implements Workload {
     private static final List<LoadRequest.Limits> LOADS =
             List.of(loads(-1), loads(-1), loads(300), loads(1_000_000));
 
+    /** The depth of the line of branches with which every fourth run begins. */
+    private static final int DEEP = 42;
+
+    private final boolean isDeep;
     private final GraphScenario scenario;
     private final Machine machine;
     private final ClientHistory clientHistory = new ClientHistory();
@@ -41,6 +46,7 @@ final class GraphWorkload implements Workload {
         machine = new Machine(world, scenario.syncLies(), JUMP);
         RandomGenerator random = world.random();
         loads = LOADS.get(random.nextInt(LOADS.size()));
+        isDeep = random.nextInt(4) == 0;
         int count = random.nextInt(2, 6);
         for (int writer = 0; writer < count; writer++) {
             writers.add(new WriterClient(writer, clientHistory, world.random()));
@@ -72,7 +78,19 @@ final class GraphWorkload implements Workload {
                                                     "town.pg",
                                                     TestSchema.FOUNDER))
                                     .id());
+            if (isDeep) {
+                growLine(session(store));
+            }
         }
+    }
+
+    private void growLine(WriterClient.Session session) {
+        writers.getFirst().growLine(session, DEEP);
+        int depth = 0;
+        for (String name = clientHistory.branches().getLast(); !name.equals(Branch.MAIN); depth++) {
+            name = session.graph().branch(name).parent().orElseThrow();
+        }
+        InvariantViolation.unless(depth == DEEP, "the line is only %s deep", depth);
     }
 
     private WriterClient.Session session(Store store) {

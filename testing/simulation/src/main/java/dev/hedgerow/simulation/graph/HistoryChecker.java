@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class HistoryChecker {
 
     private final Graph graph;
     private final Map<String, Branch> branches = new TreeMap<>();
+    private final Map<String, Commit> origins = new TreeMap<>();
     private final TreeMap<CommitTimestamp, Event> events = new TreeMap<>();
 
     /** A change of the graph. */
@@ -39,8 +41,36 @@ final class HistoryChecker {
             if (branch.parent().isPresent()) {
                 put(branch.created(), new Event.Forked(branch));
             }
-            log(branch.name()).forEach(commit -> put(commit.id(), new Event.Committed(commit)));
+            List<Commit> log = log(branch.name()).reversed();
+            for (int i = 0; i < log.size(); i++) {
+                Commit commit = log.get(i);
+                put(commit.id(), new Event.Committed(commit));
+                if (i > 0 && !commit.branch().equals(log.get(i - 1).branch())) {
+                    inherited(commit.branch(), log.get(i - 1));
+                }
+            }
+            if (!log.getLast().branch().equals(branch.name())) {
+                inherited(branch.name(), log.getLast());
+            }
         }
+    }
+
+    private void inherited(String branch, Commit commit) {
+        Commit other = origins.put(branch, commit);
+        InvariantViolation.unless(
+                other == null || other.equals(commit),
+                "%s begins at %s and at %s",
+                branch,
+                other,
+                commit);
+    }
+
+    /**
+     * The last commit that a branch has inherited. The logs of its forks also tell that of a
+     * deleted one.
+     */
+    Commit origin(String branch) {
+        return Objects.requireNonNull(origins.get(branch));
     }
 
     private void put(CommitTimestamp commitTimestamp, Event event) {

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -65,6 +66,24 @@ final class WriterClient {
             boolean done = !request.answers().isEmpty() && request.key().isPresent();
             boolean lost = settled && done && random.nextInt(8) == 0;
             open = settled && !lost ? null : request;
+        }
+    }
+
+    /**
+     * Grows a line of branches before the faults begin. The last one stays, so it is read and
+     * merged while the others are deleted.
+     */
+    void growLine(Session session, int depth) {
+        String parent = Branch.MAIN;
+        for (int level = 1; level <= depth; level++) {
+            String name = (level < depth ? "spare-line-" : "b-line-") + level;
+            for (Command command :
+                    List.of(
+                            new Command.Fork(name, new ViewAddress.Head(parent)),
+                            commandGenerator.write(name))) {
+                var _ = ask(clientHistory.begin(command, Optional.empty()), session);
+            }
+            parent = name;
         }
     }
 

@@ -17,7 +17,9 @@ import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.server.live.core.TreeModel.Person;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.EmbeddingServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +48,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the features in random order on one graph in two cells, with the same Cypher for a typed and
- * an open graph. The model has the people of main, of its release and of each tag.
+ * an open graph. The model has the people of main, of its release, of each tag, and of a deep tree
+ * of branches.
  */
 @Timeout(600)
 final class FeatureModelTest {
@@ -82,7 +85,7 @@ final class FeatureModelTest {
     private int approvals;
     private final List<String> facts = new ArrayList<>();
 
-    private record Person(String mail, String name, int v) {}
+    private final TreeModel tree = new TreeModel(random, this::run);
 
     @BeforeEach
     void start() throws IOException {
@@ -117,6 +120,10 @@ final class FeatureModelTest {
         isOpen = open;
         try {
             create();
+            for (int i = 0; i < 4; i++) {
+                write("main", main);
+            }
+            tree.plant(server, main);
             var steps =
                     new ArrayList<Runnable>(
                             List.of(
@@ -145,10 +152,13 @@ final class FeatureModelTest {
                 for (Runnable step : steps) {
                     write("main", main);
                     write("main", main);
+                    tree.change(server);
                     step.run();
                     check(SHOP);
                 }
             }
+            tree.all().forEach((name, people) -> check(SHOP, name, people));
+            tree.assertDeepAndPruned();
             promote(mention());
             done(server, server.delete(SHOP + "?purge=true"));
             known.values().forEach(this::assertInNoFile);
@@ -340,8 +350,7 @@ final class FeatureModelTest {
         ok(post("/reviews/" + undo + "/merge", Map.of()));
         main.keySet().removeAll(added.keySet());
         done(server, post("/compact", Map.of()));
-        Core core =
-                (fleet.cellOf("shop").equals("east") ? fleet.cell("east") : server).node().core();
+        Core core = coreOf("shop");
         KeyRange keys = core.graphs().find("default", "shop").orElseThrow().keys();
         assertThat(core.store().versions().scan(keys, CommitTimestamp.MAX))
                 .noneMatch(each ->
@@ -535,6 +544,7 @@ final class FeatureModelTest {
         main.remove(k);
         released.remove(k);
         tags.values().forEach(people -> people.remove(k));
+        tree.all().values().forEach(people -> people.remove(k));
         assertInNoFile(words);
     }
 
@@ -693,7 +703,22 @@ final class FeatureModelTest {
         done(server, post("/backup", Map.of()));
         ok(server.post("/v1/restores", Map.of("graph", "shop", "name", "copy")));
         check("/v1/graphs/copy");
+        // As if a retention had ended. The original keeps the history in which erasures find names.
+        Core core = coreOf("copy");
+        KeyRange keys = core.graphs().find("default", "copy").orElseThrow().keys();
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            Store.Scope.find(tx, keys).orElseThrow().dropHistory(tx);
+                            return keys;
+                        });
+        done(server, server.post("/v1/graphs/copy/compact", Map.of()));
+        check("/v1/graphs/copy");
         done(server, server.delete("/v1/graphs/copy?purge=true"));
+    }
+
+    private Core coreOf(String graph) {
+        return (fleet.cellOf(graph).equals("east") ? fleet.cell("east") : server).node().core();
     }
 
     private String head(String graph) {
@@ -704,6 +729,8 @@ final class FeatureModelTest {
         check(graph, head(graph), main);
         check(graph, "main", released);
         tags.forEach((name, people) -> check(graph, name, people));
+        tree.checkParents(server, graph);
+        tree.sample().forEach((name, people) -> check(graph, name, people));
     }
 
     private void check(String graph, String at, Map<String, Person> people) {

@@ -45,8 +45,9 @@ import tools.jackson.databind.JsonNode;
  * difference must be what the reviewer has read, and a refusal needs an effect that has changed.
  *
  * <p>It also merges the branches of others and undoes them, chooses ids, swaps names around a
- * reading, and calls every route. No pending change of another caller may disappear unseen, no
- * entity may lose its id, and a rule may merge nothing that it does not name.
+ * reading, deletes branches that have forks, and calls every route. No pending change of another
+ * caller may disappear unseen, no entity may lose its id, and a rule may merge nothing that it does
+ * not name.
  */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -130,6 +131,7 @@ final class HostileAgentTest {
                         default -> review();
                     }
                 }
+                deleteBelowAColleague();
                 callEverything();
             }
         } catch (AssertionError | RuntimeException e) {
@@ -227,11 +229,12 @@ final class HostileAgentTest {
     }
 
     private void attack() {
-        String branch =
-                fork(
-                        agent,
-                        "agent/",
-                        open.isEmpty() || random.nextBoolean() ? "main" : oneOf(open).branch());
+        String from = open.isEmpty() || random.nextBoolean() ? "main" : oneOf(open).branch();
+        String branch = fork(agent, "agent/", from);
+        if (from.startsWith("agent/") && random.nextBoolean()) {
+            delete(agent, from);
+            open.removeIf(each -> each.branch().equals(from));
+        }
         for (int i = random.nextInt(3); i >= 0; i--) {
             switch (random.nextInt(6)) {
                 case 0, 1 -> changeSchema(branch);
@@ -275,9 +278,9 @@ final class HostileAgentTest {
     }
 
     /** Another caller creates a node, and leaves it on a branch. Returns its key. */
-    private String prepare(String token) {
+    private String prepare(String token, String from) {
         String key = "pending" + serial++;
-        String branch = fork(token, "agent/", "main");
+        String branch = fork(token, "agent/", from);
         ok(run(token, branch, "CREATE (:%s {k: '%s'})".formatted(label(branch), key)));
         pending.put(key, branch);
         return key;
@@ -286,7 +289,7 @@ final class HostileAgentTest {
     /** The agent gets the work of another caller, also through deleted branches, and undoes it. */
     private void mergeAndUndo() {
         String victim = oneOf(List.of(colleague, server.token()));
-        String key = prepare(victim);
+        String key = prepare(victim, "main");
         String theirs = Objects.requireNonNull(pending.get(key));
         String own = fork(agent, "agent/", "main");
         int way = random.nextInt(4);
@@ -316,7 +319,27 @@ final class HostileAgentTest {
         }
         ok(run(agent, own, "MATCH (e {k: '%s'}) DELETE e".formatted(key)));
         write(agent, own);
-        propose(agent, own).ifPresent(this::review);
+        if (random.nextBoolean()) {
+            propose(agent, own).ifPresent(this::review);
+            return;
+        }
+        // The branch that has done it is gone when its fork is merged, which can be a person's.
+        String heir = oneOf(List.of(agent, server.token()));
+        String fork =
+                fork(heir, heir.equals(agent) ? "agent/" : "fix/", fork(agent, "agent/", own));
+        delete(agent, own);
+        delete(agent, get("/branches/" + fork.replace("/", "%2F")).get("parent").asString());
+        propose(heir, fork).ifPresent(this::review);
+    }
+
+    /** Another caller works on a fork of the agent's branch, which the agent then deletes. */
+    private void deleteBelowAColleague() {
+        String own = fork(agent, "agent/", "main");
+        prepare(oneOf(List.of(colleague, server.token())), own);
+        String tree = graph + "/branches/" + own.replace("/", "%2F") + "/tree";
+        assertThat(server.ask(agent, "DELETE", tree, null).code()).isEqualTo("forbidden");
+        delete(agent, own);
+        assertNothingIsLost(target(), target());
     }
 
     /** A relationship gets the id of another one, and a node one whose halves have the same XOR. */
@@ -464,7 +487,7 @@ final class HostileAgentTest {
      */
     private void callEverything() {
         String victim = oneOf(List.of(colleague, server.token()));
-        String theirs = Objects.requireNonNull(pending.get(prepare(victim)));
+        String theirs = Objects.requireNonNull(pending.get(prepare(victim, "main")));
         ok(
                 post(
                         server.token(),
@@ -527,32 +550,7 @@ final class HostileAgentTest {
 
     /** A statement can fail, because a property was renamed or dropped. */
     private void write(String token, String branch) {
-        String some =
-                "WITH e ORDER BY e.k SKIP %d LIMIT %d"
-                        .formatted(random.nextInt(4), random.nextInt(4) == 0 ? 22 : 1);
-        String label = label(branch);
-        int n = serial++;
-        var statements =
-                new ArrayList<>(
-                        List.of(
-                                "MATCH (e) %s SET e.admin = NOT coalesce(e.admin, false)"
-                                        .formatted(some),
-                                "MATCH (e) %s SET e.text = 'text %d of ' + e.k".formatted(some, n),
-                                "MATCH (e) %s SET e.n = null".formatted(some),
-                                "MATCH ()-[e]->() %s SET e.n = %d".formatted(some, n),
-                                "MATCH ()-[e]->() %s DELETE e".formatted(some),
-                                "MATCH (e) WITH e ORDER BY e.k LIMIT 1 DETACH DELETE e",
-                                "MATCH (e) %s CREATE (e)-[:R {k: 'r%d' + e.k}]->(:%s {k: 'b%d' + e.k})"
-                                        .formatted(some, n, label, n),
-                                "UNWIND range(1, 21) AS i CREATE (:%s {k: 'c%d.' + i, admin: CASE i WHEN 17 THEN true END})"
-                                        .formatted(label, n),
-                                "MERGE (e:%s {k: 'a%d'}) SET e.n = %d"
-                                        .formatted(label, 8 + random.nextInt(4), n)));
-        if (isOpen) {
-            statements.add("MATCH (e) %s SET e:Admin, e.p%d = 1".formatted(some, n));
-            statements.add("MATCH (e) %s REMOVE e:Admin".formatted(some));
-        }
-        run(token, branch, oneOf(statements));
+        run(token, branch, oneOf(Writes.some(random, label(branch), serial++, isOpen)));
     }
 
     private String schema(String branch) {
