@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Enqueues and queries durable operations. A query fails if the store cannot answer it; a caller
@@ -110,6 +111,21 @@ public final class Operations {
     public <Q> OperationId enqueue(
             Transaction transaction, OperationType<Q> type, Q request, Origin origin) {
         return enqueue.enqueue(transaction, type, request, origin);
+    }
+
+    /**
+     * The same for work that fits into the caller's transaction. Unless the operation has to wait
+     * for another one, the work is done at once, and the operation is recorded as succeeded.
+     *
+     * @param work has the effect of running the operation, and returns its output
+     */
+    public <Q> OperationId runOrEnqueue(
+            Transaction transaction,
+            OperationType<Q> type,
+            Q request,
+            Origin origin,
+            Supplier<?> work) {
+        return enqueue.enqueue(transaction, type, request, origin, Optional.of(work));
     }
 
     /**

@@ -18,6 +18,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.util.List;
 import java.util.Map;
@@ -215,19 +216,31 @@ public final class Session {
         var _ =
                 call(() -> {
                     String branch = branch();
-                    var steps = planSchema(schema);
-                    ApplySchema.requirePossible(graph.entry().name(), steps);
-                    var request =
-                            new ApplySchema.Request(
-                                    graph.id().value(),
-                                    branch,
-                                    schema,
-                                    0,
-                                    ApplySchema.notAdditive(steps),
-                                    false);
+                    Schema requested = Schemas.parse("schema", schema);
                     return program.await(
-                            engine.operations()
-                                    .enqueue(engine.applySchema(), request, program.origin()));
+                            engine.store()
+                                    .transact(tx -> {
+                                        var plan =
+                                                graph.planSchema(branch, requested, SAMPLED_ROWS);
+                                        ApplySchema.requirePossible(
+                                                graph.entry().name(), plan.steps());
+                                        var request =
+                                                new ApplySchema.Request(
+                                                        graph.id().value(),
+                                                        branch,
+                                                        schema,
+                                                        0,
+                                                        ApplySchema.notAdditive(plan.steps()),
+                                                        false);
+                                        return engine.applySchema()
+                                                .start(
+                                                        tx,
+                                                        graph,
+                                                        request,
+                                                        requested,
+                                                        plan,
+                                                        program.origin());
+                                    }));
                 });
     }
 

@@ -251,6 +251,10 @@ public final class SchemaResource {
         var preview =
                 graph.planSchema(
                         change.branch(), Schemas.parse(change.file(), change.text()), rowsMax);
+        return migration(graph, change, preview);
+    }
+
+    private Migration migration(Graph graph, Change change, SchemaMigrationResult.Preview preview) {
         return new Migration(
                 preview.version(),
                 preview.result(),
@@ -353,7 +357,7 @@ public final class SchemaResource {
 
     /**
      * Starts the migration of the branch to the schema, as an operation. If nothing changes, no
-     * operation starts.
+     * operation starts. One that only adds types and properties has usually ended.
      *
      * @throws HedgerowException SCHEMA_INVALID if the text is invalid or the migration is
      *     impossible, with every reason; PRECONDITION_FAILED if the branch follows another version
@@ -403,7 +407,9 @@ public final class SchemaResource {
      * step.
      */
     private String begin(Transaction tx, Principal principal, Graph graph, Change change) {
-        Migration migration = plan(graph, change, SAMPLED_ROWS);
+        Schema requested = Schemas.parse(change.file(), change.text());
+        var preview = graph.planSchema(change.branch(), requested, SAMPLED_ROWS);
+        Migration migration = migration(graph, change, preview);
         ApplySchema.requirePossible(graph.entry().name(), migration.details());
         String operation = "";
         if (!migration.steps().isEmpty()) {
@@ -416,8 +422,8 @@ public final class SchemaResource {
                             ApplySchema.notAdditive(migration.details()),
                             change.allowDataLoss());
             operation =
-                    engine.operations()
-                            .enqueue(tx, applySchema, request, principal.origin())
+                    applySchema
+                            .start(tx, graph, request, requested, preview, principal.origin())
                             .value();
         }
         var lines =

@@ -34,6 +34,9 @@
  * 'unlisted' graph                           as 'graph', while a restored graph has no name yet
  * graph 'v' version                          schema, as {@code Schemas.encode}
  * graph 'vp' version                         the versions from which it was made: one, or two merged
+ * graph 'vn' 0                               the newest indexed schema version, next number of a type
+ * graph 'vn' type                            next numbers of a property and a rule, bit set of dropped properties
+ * graph 'vd' (name) (definition)             the newest schema version that has added or changed such a part
  * graph 'b' name                             number, schema version, actor, created,
  *                                            (base, parent) as (number, name, up to which stamp); () for main,
  *                                            whether it is protected, allows self-merges, is private,

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles, stores and compares schemas. */
@@ -146,19 +145,14 @@ public final class Schemas {
      * @param requested from {@link #parse}
      */
     public static Plan evolve(Schema current, Schema requested) {
-        return evolve(current, requested, List.of(current), Set.of(current.version()));
+        return evolve(current, requested, new SchemaLineage.Single(current));
     }
 
     /**
-     * {@link #evolve(Schema, Schema)} for a branch of a graph.
-     *
-     * @param versions every schema of the graph, oldest first. A new part gets the number of an
-     *     equal part of theirs, or an unused one.
-     * @param ancestors the versions that the current one was made from. Rows can still have values
-     *     of their dropped parts, so these numbers are not used again.
+     * {@link #evolve(Schema, Schema)} for a branch of a graph. A new part gets the number of an
+     * equal part of another branch, or an unused one.
      */
-    public static Plan evolve(
-            Schema current, Schema requested, List<Schema> versions, Set<Integer> ancestors) {
+    public static Plan evolve(Schema current, Schema requested, SchemaLineage lineage) {
         if (current.isOpen() != requested.isOpen()) {
             throw HedgerowException.of(
                     Failure.SCHEMA_INVALID,
@@ -166,22 +160,15 @@ public final class Schemas {
                             ? "The graph is open, so its schema must begin with `open`. 'hedgerow graph convert' makes a typed copy"
                             : "The graph has types, and cannot become open. Create another graph without a schema");
         }
-        return SchemaDiff.plan(current, requested.seeded(current.seed()), versions, ancestors);
+        return SchemaDiff.plan(current, requested.seeded(current.seed()), lineage);
     }
 
     /**
      * A new version with the types and properties of an earlier one. Rules that the current version
      * does not have get new numbers, because their old index entries were not maintained.
-     *
-     * @param versions every schema of the graph
      */
-    public static Schema reverted(Schema earlier, Schema current, List<Schema> versions) {
-        return PartNumbers.reverted(earlier, current, versions);
-    }
-
-    /** The same schema, whose next free numbers of parts are free in some other versions too. */
-    public static Schema continuing(Schema schema, List<Schema> versions) {
-        return PartNumbers.continuing(schema, versions);
+    public static Schema reverted(Schema earlier, Schema current, SchemaLineage lineage) {
+        return PartNumbers.reverted(earlier, current, lineage);
     }
 
     /**

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Creates operations: record, target entries, queue entry and event in the caller's transaction.
@@ -39,6 +40,18 @@ public final class Enqueue {
 
     public <Q> OperationId enqueue(
             Transaction transaction, OperationType<Q> type, Q request, Origin origin) {
+        return enqueue(transaction, type, request, origin, Optional.empty());
+    }
+
+    /**
+     * @param inline does the work and returns the output, unless the operation has to wait
+     */
+    public <Q> OperationId enqueue(
+            Transaction transaction,
+            OperationType<Q> type,
+            Q request,
+            Origin origin,
+            Optional<Supplier<?>> inline) {
         String json =
                 Limits.sized(
                         type.kind() + " request", Json.write(request), Limits.REQUEST_CHARS_MAX);
@@ -62,7 +75,21 @@ public final class Enqueue {
                                                 .orElse(Duration.ZERO)),
                         type.retention(),
                         false);
-        return create(transaction, work, origin);
+        Operation operation = queued(transaction, work, origin);
+        return inline.isPresent() && operation.status() instanceof Status.Ready
+                ? succeeded(transaction, operation, inline.get().get())
+                : create(transaction, operation);
+    }
+
+    /** Nothing can wait for it yet, and it enters no queue. */
+    private OperationId succeeded(Transaction transaction, Operation ready, Object output) {
+        Operation ended =
+                ready.withJournal(ready.journal().claimed(ready.created()))
+                        .withStatus(
+                                new Status.Succeeded(
+                                        records.now(), Optional.of(Json.write(output))));
+        var change = Records.Change.of(ready.origin().actor(), Event.EventType.SUCCEEDED);
+        return records.create(transaction, ended, change).id();
     }
 
     /** Creates an operation with the request and the targets of another one. */
@@ -79,7 +106,7 @@ public final class Enqueue {
                         records.now().plus(time),
                         old.retention(),
                         false);
-        return create(transaction, work, origin);
+        return create(transaction, queued(transaction, work, origin));
     }
 
     /** Creates an attached operation, which the caller claims in the same transaction. */
@@ -89,8 +116,7 @@ public final class Enqueue {
             Object request,
             List<Target> targets,
             Origin origin) {
-        return create(
-                transaction,
+        var work =
                 new Operation.Work(
                         kind,
                         1,
@@ -99,11 +125,11 @@ public final class Enqueue {
                         Priority.INTERACTIVE,
                         records.now().plus(ATTACHED_TIME),
                         ATTACHED_TIME,
-                        true),
-                origin);
+                        true);
+        return create(transaction, queued(transaction, work, origin));
     }
 
-    private OperationId create(Transaction transaction, Operation.Work work, Origin origin) {
+    private Operation queued(Transaction transaction, Operation.Work work, Origin origin) {
         Instant now = records.now();
         var waiting =
                 new Operation(
@@ -114,11 +140,13 @@ public final class Enqueue {
                         Operation.Journal.EMPTY,
                         Optional.empty(),
                         new Status.Waiting(origin.prerequisites().map(_ -> now)));
-        Operation operation =
-                origin.prerequisites().isPresent() || TargetQueues.blocked(transaction, waiting)
-                        ? waiting
-                        : waiting.become(new Status.Ready(now));
-        var change = Records.Change.of(origin.actor(), Event.EventType.CREATED);
+        return origin.prerequisites().isPresent() || TargetQueues.blocked(transaction, waiting)
+                ? waiting
+                : waiting.become(new Status.Ready(now));
+    }
+
+    private OperationId create(Transaction transaction, Operation operation) {
+        var change = Records.Change.of(operation.origin().actor(), Event.EventType.CREATED);
         return records.create(transaction, operation, change).id();
     }
 

@@ -10,6 +10,8 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.Schema;
@@ -26,21 +28,22 @@ import org.jspecify.annotations.Nullable;
  * necessary, and one commit switches the branch to the new version. Then it fills indexes and
  * deletes entries of dropped rules, in pages. Readers and writers continue. Every step can be
  * repeated.
+ *
+ * <p>A change that only adds types and properties is that one commit, so its request makes it.
  */
 public final class ApplySchema implements OperationType<ApplySchema.Request> {
     private final Graphs graphs;
+    private final Operations operations;
     private final UnfinishedChange unfinished;
     private final Erase erase;
     private final Failpoints<ApplyStep> failpoints;
 
     public ApplySchema(
-            Graphs graphs,
-            UnfinishedChange unfinished,
-            Erase erase,
-            Failpoints<ApplyStep> failpoints) {
+            Graphs graphs, Operations operations, Erase erase, Failpoints<ApplyStep> failpoints) {
         this.erase = erase;
         this.graphs = graphs;
-        this.unfinished = unfinished;
+        this.operations = operations;
+        this.unfinished = new UnfinishedChange(operations);
         this.failpoints = failpoints;
     }
 
@@ -91,6 +94,53 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
 
     static List<Target> targets(String graph) {
         return List.of(Target.exclusive("schema", graph), Target.shared("graph", graph));
+    }
+
+    /**
+     * Creates the operation. It has ended with the transaction if it only adds types and
+     * properties, and neither waits for another operation nor has to complete one.
+     *
+     * @param requested the compiled schema of the request
+     * @param plan made after the transaction began, which conflicts if the branch has got another
+     *     schema since
+     */
+    public OperationId start(
+            Transaction tx,
+            Graph graph,
+            Request request,
+            Schema requested,
+            SchemaMigrationResult.Preview plan,
+            Origin origin) {
+        boolean isOneCommit =
+                !request.allowDataLoss()
+                        && (request.ifVersion() == 0 || request.ifVersion() == plan.version())
+                        && plan.steps().stream()
+                                .map(SchemaMigrationResult.Assessment::step)
+                                .allMatch(step ->
+                                        step instanceof SchemaStep.AddType
+                                                || step instanceof SchemaStep.AddProperty)
+                        && unfinished
+                                .find(tx, this, request.graph(), request.branch(), plan.version())
+                                .isEmpty();
+        if (!isOneCommit) {
+            return operations.enqueue(tx, this, request, origin);
+        }
+        return operations.runOrEnqueue(
+                tx,
+                this,
+                request,
+                origin,
+                () -> {
+                    SchemaMigrationResult changed =
+                            graph.changeSchema(
+                                    tx,
+                                    request.branch(),
+                                    requested,
+                                    Optional.empty(),
+                                    origin.actor());
+                    return new AppliedSchema(
+                            request.branch(), changed.version(), changed.steps(), 0, null);
+                });
     }
 
     @Override

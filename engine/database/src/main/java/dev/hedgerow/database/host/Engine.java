@@ -87,8 +87,7 @@ public final class Engine {
         compaction = new CompactGraph(store, graphs);
         fillIndexes = new FillIndexes(graphs, operations);
         graphs.onIncompleteIndex(fillIndexes);
-        applySchema =
-                new ApplySchema(graphs, new UnfinishedChange(operations), erase, Failpoints.none());
+        applySchema = new ApplySchema(graphs, operations, erase, Failpoints.none());
         changeRule = new ChangeRule(graphs, operations, applySchema);
         watchdog = new Watchdog(environment);
         projections = new Projections(queries, settings.workingBytes() / 2, environment);

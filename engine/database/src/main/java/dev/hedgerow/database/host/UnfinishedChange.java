@@ -8,6 +8,7 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Reader;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,9 +40,14 @@ public final class UnfinishedChange {
             String graph,
             String branch,
             int version) {
-        var target = Target.exclusive("schema", graph);
-        for (Operation each :
-                operations.history(reader, target, Page.Request.first(LOOKED_AT)).items()) {
+        var page = Page.Request.first(LOOKED_AT);
+        List<Operation> recent =
+                operations.history(reader, RequestOperation.target(graph, branch), page).items();
+        if (recent.size() == LOOKED_AT) {
+            // loads and merges of the branch can have come since
+            recent = operations.history(reader, Target.exclusive("schema", graph), page).items();
+        }
+        for (Operation each : recent) {
             boolean same =
                     Operations.request(each, type)
                             .filter(request -> request.branch().equals(branch))

@@ -7,6 +7,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -33,10 +34,13 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,6 +54,12 @@ class ApplySchemaTest {
               years: I32? @rename_from("age") @index
               level: I32 @default(7)
             }
+            node City { name: String @key @index }
+            edge LivesIn: Person -> City
+            """;
+    private static final String GROWN =
+            """
+            node Person { name: String @key  age: I32?  mail: String?  level: I32 @default(7) }
             node City { name: String @key @index }
             edge LivesIn: Person -> City
             """;
@@ -111,6 +121,24 @@ class ApplySchemaTest {
                     Origin.of("ann", "default"));
         }
 
+        /** As a request does it. No runner is there. */
+        Operation start(String branch, String text) {
+            var schema = Schemas.parse("s.pg", text);
+            var request =
+                    new ApplySchema.Request(graph.id().value(), branch, text, 0, List.of(), false);
+            ApplySchema type = type(new Graphs(store, environment));
+            OperationId id =
+                    store.transact(tx ->
+                            type.start(
+                                    tx,
+                                    graph,
+                                    request,
+                                    schema,
+                                    graph.planSchema(branch, schema, 0),
+                                    Origin.of("ann", "default")));
+            return new Operations(store, environment).require(id);
+        }
+
         private ApplySchema type(Graphs graphs) {
             return type(graphs, Failpoints.none());
         }
@@ -118,7 +146,7 @@ class ApplySchemaTest {
         private ApplySchema type(Graphs graphs, Failpoints<ApplyStep> failpoints) {
             return new ApplySchema(
                     graphs,
-                    new UnfinishedChange(new Operations(store, environment)),
+                    new Operations(store, environment),
                     EraseTest.erase(store, graphs, environment),
                     failpoints);
         }
@@ -269,6 +297,74 @@ class ApplySchemaTest {
             assertThat(site.graph.head(Branch.MAIN)).isEqualTo(head);
             assertThat(site.write(person(Map.of("name", "ageless"))))
                     .isInstanceOf(WriteOutcome.Committed.class);
+        }
+    }
+
+    @Test
+    void addedTypesAndPropertiesAreOneCommitOfTheRequest() {
+        try (var site = new Site(3)) {
+            Operation operation = site.start(Branch.MAIN, GROWN);
+
+            assertThat(operation.state()).isEqualTo(State.SUCCEEDED);
+            assertThat(
+                            Operations.output(operation, ApplySchema.AppliedSchema.class)
+                                    .orElseThrow()
+                                    .steps())
+                    .hasSize(4);
+            assertThat(
+                            new Operations(site.store, environment)
+                                    .inFlight(operation.targets().getFirst()))
+                    .isFalse();
+            assertThat(site.write(person(Map.of("name", "new", "level", 1))))
+                    .isInstanceOf(WriteOutcome.Committed.class);
+        }
+    }
+
+    @Test
+    void additionWaitsForAnEarlierChange() {
+        try (var site = new Site(3)) {
+            var head = site.graph.head(Branch.MAIN);
+            assertThat(site.start(Branch.MAIN, NARROW.replace("I32?", "I32? @index")).state())
+                    .isEqualTo(State.READY);
+
+            assertThat(site.start(Branch.MAIN, GROWN).state()).isEqualTo(State.WAITING);
+            assertThat(site.graph.head(Branch.MAIN)).isEqualTo(head);
+        }
+    }
+
+    @Test
+    void additionLeavesTheRestOfACancelledChangeToAWorker() {
+        try (var site = new Site(3)) {
+            site.live(site.begin(NARROW.replace("I32?", "I32? @index")), Integer.MAX_VALUE, false);
+            site.cancelAt(site.begin(NARROW), ApplyStep.CHANGED);
+
+            assertThat(site.start(Branch.MAIN, GROWN).state()).isEqualTo(State.READY);
+        }
+    }
+
+    @Test
+    void concurrentAdditionsOnManyBranchesAllSucceed() throws Exception {
+        try (var site = new Site(3);
+                var threads = Executors.newFixedThreadPool(32)) {
+            var started = new ArrayList<Future<Operation>>();
+            for (int i = 0; i < 200; i++) {
+                String name = "b" + i;
+                site.graph.createBranch(CreateBranch.of(name, "ann"));
+            }
+            for (int i = 0; i < 200; i++) {
+                String name = "b" + i;
+                started.add(
+                        threads.submit(
+                                () -> site.start(name, NARROW.replace("}", name + ": I64? }"))));
+            }
+            var versions = new HashSet<Integer>();
+            for (Future<Operation> each : started) {
+                versions.add(
+                        Operations.output(each.get(), ApplySchema.AppliedSchema.class)
+                                .orElseThrow()
+                                .version());
+            }
+            assertThat(versions).hasSize(200);
         }
     }
 

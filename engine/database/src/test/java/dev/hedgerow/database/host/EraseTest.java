@@ -109,10 +109,7 @@ final class EraseTest {
             return List.of(
                     erase,
                     new ApplySchema(
-                            graphs,
-                            new UnfinishedChange(new Operations(seen, environment)),
-                            erase,
-                            Failpoints.none()));
+                            graphs, new Operations(seen, environment), erase, Failpoints.none()));
         }
 
         void begin(Subject subject) {

@@ -10,6 +10,7 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.SchemaIndex;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Failure;
@@ -67,14 +68,7 @@ final class SchemaMerge {
                                 .formatted(into.name()));
             }
             if (fresh) {
-                Schema schema = rows.schema();
-                SchemaVersions.write(
-                        tx,
-                        graphContext.id(),
-                        schema.isOpen()
-                                ? Schemas.continuing(schema, graphContext.versions(tx))
-                                : schema,
-                        merged);
+                SchemaIndex.write(tx, graphContext, rows.schema(), merged);
             }
             SchemaMigration.follow(tx, graphContext, into, rows);
             IndexBackfill.request(
@@ -90,7 +84,11 @@ final class SchemaMerge {
         if (hasOnlyGrown(then, present.schema())) {
             return new Result(present.schema(), present, false, List.of());
         }
-        Schema reverted = Schemas.reverted(then, present.schema(), graphContext.versions(reader));
+        Schema reverted =
+                Schemas.reverted(
+                        then,
+                        present.schema(),
+                        graphContext.lineage(reader, branch.schemaVersion()));
         checkNotErased(reader, graphContext, present.schema(), reverted);
         return new Result(
                 present.schema(), new RowMapper(reverted), true, List.of(branch.schemaVersion()));
@@ -191,7 +189,8 @@ final class SchemaMerge {
             // the entries of rules that come back are gone, so these get new numbers
             Schema result =
                     request.source() == MergeRequest.Source.REVERT
-                            ? Schemas.reverted(merged, target, graphContext.versions(reader))
+                            ? Schemas.reverted(
+                                    merged, target, graphContext.lineage(reader, target.version()))
                             : merged;
             checkNotErased(reader, graphContext, target, result);
             checkStored(result);

@@ -4,28 +4,35 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The stored versions of a graph's schema, and which parts rows can have. Not thread-safe. */
 public final class SchemaHistory {
     private final IntFunction<Schema> versions;
     private final IntFunction<Set<Integer>> lineage;
+    private final IntFunction<BitSet> droppedByType;
     private final Schemas.Expressions expressions;
+    private final Map<Integer, BitSet> dropped = new HashMap<>();
     private final Map<Integer, Set<Integer>> ancestors = new HashMap<>();
 
     /**
      * @param lineage gives a version and those that it was made from
+     * @param droppedByType gives the properties that any version has dropped, and 0 for the type
      */
     public SchemaHistory(
             IntFunction<Schema> versions,
             IntFunction<Set<Integer>> lineage,
+            IntFunction<BitSet> droppedByType,
             Schemas.Expressions expressions) {
+        this.droppedByType = droppedByType;
         this.versions = versions;
         this.lineage = lineage;
         this.expressions = expressions;
@@ -46,11 +53,20 @@ public final class SchemaHistory {
 
     /** Whether a branch with this version can have stored rows of the type. */
     public boolean hadType(int version, int type) {
-        return past(version, type).findAny().isPresent();
+        return schema(version).find(type).isPresent()
+                || (wasDropped(type, 0) && past(version, type).findAny().isPresent());
     }
 
-    boolean hadProperty(int version, int type, int property) {
-        return past(version, type).anyMatch(each -> each.shape().find(property).isPresent());
+    /** The same for values of a property. */
+    public boolean hadProperty(int version, int type, int property) {
+        Predicate<EntityType> has = each -> each.shape().find(property).isPresent();
+        return schema(version).find(type).filter(has).isPresent()
+                || (wasDropped(type, property) && past(version, type).anyMatch(has));
+    }
+
+    /** Only a part that some branch has dropped is worth a search of the ancestors. */
+    private boolean wasDropped(int type, int property) {
+        return dropped.computeIfAbsent(type, droppedByType::apply).get(property);
     }
 
     /**

@@ -15,6 +15,7 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.SchemaIndex;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
@@ -71,14 +72,7 @@ public final class SchemaMigration {
     private Schemas.Plan plan(Reader reader, BranchRecord branch, Schema requested) {
         int version = branch.schemaVersion();
         Schema current = context.rows(version).schema();
-        Schemas.Plan plan =
-                Schemas.evolve(
-                        current,
-                        requested,
-                        context.versions(reader),
-                        current.isOpen()
-                                ? Set.of(version)
-                                : SchemaVersions.ancestors(reader, context.id(), version));
+        Schemas.Plan plan = Schemas.evolve(current, requested, context.lineage(reader, version));
         Ownership.of(reader, space(branch)).check(current, plan.result());
         return plan;
     }
@@ -137,7 +131,7 @@ public final class SchemaMigration {
             dropped.addAll(abandon(tx, branch));
         }
         if (!steps.isEmpty()) {
-            SchemaVersions.write(tx, context.id(), plan.result(), version);
+            SchemaIndex.write(tx, context, plan.result(), List.of(version));
         }
         if (plan.readsRows()) {
             // an invalid expression must fail here, and not in every writer

@@ -10,11 +10,13 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaLineage;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.TransactionOptions;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -79,13 +81,24 @@ public record GraphContext(
                         return SchemaVersions.ancestors(now, id, version);
                     }
                 };
-        return new SchemaHistory(version -> rows(version).schema(), lineage, schemas.expressions());
+        IntFunction<BitSet> dropped =
+                type -> {
+                    try (var now = store.snapshot()) {
+                        return new SchemaIndex(this, now).dropped(type);
+                    }
+                };
+        return new SchemaHistory(
+                version -> rows(version).schema(), lineage, dropped, schemas.expressions());
+    }
+
+    /** What a new version must respect, for a branch that has this one. */
+    public SchemaLineage lineage(Reader reader, int version) {
+        return new SchemaIndex(this, reader).seenFrom(version);
     }
 
     /**
-     * The schemas of all branches whose numbers a new version must respect, oldest first. Of an
-     * open graph, which can have thousands, that is the newest: its types and properties are fixed,
-     * and each version continues the numbers of rules of the one before.
+     * The schemas of all branches, oldest first. Of an open graph, which can have thousands, only
+     * the newest: its types and properties are fixed.
      */
     public List<Schema> versions(Reader reader) {
         int newest = SchemaVersions.newest(reader, id);

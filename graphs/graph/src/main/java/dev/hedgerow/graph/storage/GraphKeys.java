@@ -247,6 +247,20 @@ public final class GraphKeys {
         return GRAPH.key(graph.value(), "vp", version);
     }
 
+    /** The numbers that the versions of a type have taken and dropped. */
+    static Key schemaNumbers(GraphId graph, int type) {
+        return GRAPH.key(graph.value(), "vn", type);
+    }
+
+    /** The newest schema version that has given a name this definition. */
+    static Key schemaDefinition(GraphId graph, Tuple name, Tuple definition) {
+        return GRAPH.key(graph.value(), "vd", name, definition);
+    }
+
+    static KeyRange schemaDefinitions(GraphId graph, Tuple name) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "vd", name));
+    }
+
     /** The fields after the number of the branch. */
     public static Tuple inBranch(Key key) {
         return key.tuple(BRANCH_DEPTH);

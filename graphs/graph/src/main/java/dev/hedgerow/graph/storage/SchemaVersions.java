@@ -15,6 +15,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
@@ -150,16 +151,17 @@ public final class SchemaVersions {
         while (!open.isEmpty()) {
             int next = open.pop();
             if (ancestors.add(next)) {
-                reader.get(GraphKeys.schemaParent(graph, next))
-                        .map(Entry::tuple)
-                        .ifPresent(parents -> {
-                            for (int i = 0; i < parents.size(); i++) {
-                                open.push(Math.toIntExact(parents.number(i)));
-                            }
-                        });
+                open.addAll(parents(reader, graph, next));
             }
         }
         return ancestors;
+    }
+
+    static List<Integer> parents(Reader reader, GraphId graph, int version) {
+        return reader.get(GraphKeys.schemaParent(graph, version)).stream()
+                .flatMap(entry -> entry.tuple().elements().stream())
+                .map(parent -> Math.toIntExact((Long) Objects.requireNonNull(parent)))
+                .toList();
     }
 
     /** Writes the first version of a graph. */
@@ -167,13 +169,8 @@ public final class SchemaVersions {
         tx.put(GraphKeys.schema(graph, schema.version()), Schemas.encode(schema));
     }
 
-    /** Writes a version with one parent. */
-    public static void write(Transaction tx, GraphId graph, Schema schema, int from) {
-        write(tx, graph, schema, List.of(from));
-    }
-
-    /** Writes a version with several parents. */
-    public static void write(Transaction tx, GraphId graph, Schema schema, List<Integer> from) {
+    /** Writes a later version, for {@link SchemaIndex#write}. */
+    static void write(Transaction tx, GraphId graph, Schema schema, List<Integer> from) {
         write(tx, graph, schema);
         tx.put(GraphKeys.schemaParent(graph, schema.version()), Tuple.ofAll(from));
     }

@@ -8,6 +8,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaLineage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,12 +71,12 @@ public final class PartNumbers {
     }
 
     /** See {@link dev.hedgerow.schema.Schemas#reverted}. */
-    public static Schema reverted(Schema earlier, Schema current, List<Schema> versions) {
+    public static Schema reverted(Schema earlier, Schema current, SchemaLineage lineage) {
         return reshaped(
                 earlier,
-                versions.stream().mapToInt(Schema::version).max().orElseThrow() + 1,
-                versions.stream().mapToInt(Schema::nextNumber).max().orElseThrow(),
-                type -> reverted(type, current, versions));
+                lineage.newest() + 1,
+                lineage.nextType(),
+                type -> reverted(type, current, lineage));
     }
 
     /**
@@ -94,21 +95,6 @@ public final class PartNumbers {
                                 type.shape().next()));
     }
 
-    /** See {@link dev.hedgerow.schema.Schemas#continuing}. */
-    public static Schema continuing(Schema schema, List<Schema> versions) {
-        return reshaped(
-                schema,
-                schema.version(),
-                schema.nextNumber(),
-                type ->
-                        new RowDefinition(
-                                type.properties(),
-                                type.key().stream().map(Property::number).toList(),
-                                type.constraints(),
-                                next(type, versions),
-                                type.shape().conversions()));
-    }
-
     private static Schema reshaped(
             Schema schema, int version, int nextNumber, Function<EntityType, RowDefinition> shape) {
         Map<String, NodeType> nodes = new LinkedHashMap<>();
@@ -125,8 +111,8 @@ public final class PartNumbers {
                         .toList());
     }
 
-    private static RowDefinition reverted(EntityType type, Schema current, List<Schema> versions) {
-        RowDefinition.NextNumbers next = next(type, versions);
+    private static RowDefinition reverted(EntityType type, Schema current, SchemaLineage lineage) {
+        RowDefinition.NextNumbers next = lineage.next(type);
         List<Constraint> maintained =
                 current.find(type.number()).map(EntityType::constraints).orElse(List.of());
         int number = next.constraint();
@@ -140,13 +126,5 @@ public final class PartNumbers {
                 constraints,
                 new RowDefinition.NextNumbers(next.property(), number),
                 type.shape().conversions());
-    }
-
-    /** The numbers that no version of the type has used. */
-    public static RowDefinition.NextNumbers next(EntityType type, List<Schema> versions) {
-        return versions.stream()
-                .flatMap(version -> version.find(type.number()).stream())
-                .map(each -> each.shape().next())
-                .reduce(type.shape().next(), RowDefinition.NextNumbers::max);
     }
 }

@@ -5,6 +5,7 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.RowDefinition.Conversion;
+import dev.hedgerow.schema.SchemaLineage;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.ValueType.Scalar;
@@ -29,7 +30,7 @@ final class RowDefinitionDiff {
     private final EntityType before;
     private final EntityType after;
     private final int version;
-    private final Lineage lineage;
+    private final SchemaLineage lineage;
     private final boolean byNumber;
     private final List<SchemaStep> steps;
     private final Map<Integer, Integer> moved = new HashMap<>();
@@ -39,6 +40,10 @@ final class RowDefinitionDiff {
     private final Map<Integer, Integer> successors = new HashMap<>();
 
     private final Map<Integer, Conversion> conversions;
+
+    /** The type as other branches have it, who have added properties of the same names. */
+    private final List<EntityType> relatives = new ArrayList<>();
+
     private int nextProperty;
     private int nextConstraint;
 
@@ -52,7 +57,7 @@ final class RowDefinitionDiff {
             EntityType before,
             EntityType after,
             int version,
-            Lineage lineage,
+            SchemaLineage lineage,
             boolean byNumber,
             List<SchemaStep> steps) {
         this.before = before;
@@ -62,7 +67,7 @@ final class RowDefinitionDiff {
         this.byNumber = byNumber;
         this.steps = steps;
         this.conversions = new HashMap<>((byNumber ? after : before).shape().conversions());
-        RowDefinition.NextNumbers next = PartNumbers.next(before, lineage.versions());
+        RowDefinition.NextNumbers next = lineage.next(before);
         this.nextProperty = next.property();
         this.nextConstraint = next.constraint();
     }
@@ -165,7 +170,7 @@ final class RowDefinitionDiff {
             int number = twin(requested, Optional.of(conversion)).orElseGet(() -> nextProperty++);
             conversions.put(
                     number,
-                    lineage.of(before.number())
+                    relatives.stream()
                             .map(type -> type.shape().conversions().get(number))
                             .filter(Objects::nonNull)
                             .findFirst()
@@ -207,14 +212,16 @@ final class RowDefinitionDiff {
      * meaning of stored rows. With it, a merge of the branches finds one property.
      */
     private Optional<Integer> twin(Property requested, Optional<Conversion> conversion) {
-        var newest = new LinkedHashMap<Integer, EntityType>();
-        lineage.of(before.number())
-                .forEach(
-                        type -> type.properties().forEach(each -> newest.put(each.number(), type)));
         Optional<Object> filler =
                 conversion.isPresent() ? Optional.empty() : requested.defaultValue();
+        var newest = new LinkedHashMap<Integer, EntityType>();
+        lineage.withProperty(before.number(), PartNumbers.with(requested, ANY, filler)).stream()
+                .flatMap(each -> each.find(before.number()).stream())
+                .forEach(type -> {
+                    relatives.add(type);
+                    type.properties().forEach(each -> newest.put(each.number(), type));
+                });
         return newest.entrySet().stream()
-                .filter(each -> !lineage.hadProperty(before.number(), each.getKey()))
                 .filter(each -> {
                     RowDefinition shape = each.getValue().shape();
                     Property other = shape.property(each.getKey());
@@ -227,6 +234,7 @@ final class RowDefinitionDiff {
                                     : conversion.filter(own -> isSame(own, its)).isPresent());
                 })
                 .map(Map.Entry::getKey)
+                .filter(number -> !lineage.hadProperty(before.number(), number))
                 .findFirst();
     }
 
@@ -240,7 +248,8 @@ final class RowDefinitionDiff {
                                 .collect(Collectors.toMap(Property::name, Property::number));
         return own.replaces() == other.replaces()
                 && own.expression().equals(other.expression())
-                && lineage.at(other.from(), before.number())
+                && lineage.version(other.from())
+                        .find(before.number())
                         .map(inputs)
                         .equals(Optional.of(inputs.apply(before)));
     }
@@ -250,7 +259,7 @@ final class RowDefinitionDiff {
      * branch can have outdated entries of any other.
      */
     private Optional<Integer> twin(Constraint requested) {
-        return lineage.of(before.number())
+        return relatives.stream()
                 .filter(_ -> !kept.containsAll(requested.properties()) && isAboutNewOnly(requested))
                 .flatMap(type -> type.constraints().stream())
                 .filter(other -> other.numbered(ANY).equals(requested.numbered(ANY)))

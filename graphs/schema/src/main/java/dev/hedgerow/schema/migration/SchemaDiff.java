@@ -8,6 +8,7 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaLineage;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.language.PartNumbers;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 public final class SchemaDiff {
     private final Schema current;
     private final Schema wanted;
-    private final Lineage lineage;
+    private final SchemaLineage lineage;
     private final List<SchemaStep> steps = new ArrayList<>();
 
     /** The types whose rows get another identity. */
@@ -41,18 +42,17 @@ public final class SchemaDiff {
     private final boolean byNumber;
     private int nextNumber;
 
-    private SchemaDiff(Schema current, Schema requested, Lineage lineage, boolean byNumber) {
+    private SchemaDiff(Schema current, Schema requested, SchemaLineage lineage, boolean byNumber) {
         this.byNumber = byNumber;
         this.current = current;
         this.wanted = requested;
         this.lineage = lineage;
-        this.nextNumber = lineage.versions().stream().mapToInt(Schema::nextNumber).max().orElse(0);
+        this.nextNumber = lineage.nextType();
     }
 
     /** See {@link dev.hedgerow.schema.Schemas#evolve}. */
-    public static Schemas.Plan plan(
-            Schema current, Schema requested, List<Schema> versions, Set<Integer> ancestors) {
-        var diff = new SchemaDiff(current, requested, new Lineage(versions, ancestors), false);
+    public static Schemas.Plan plan(Schema current, Schema requested, SchemaLineage lineage) {
+        var diff = new SchemaDiff(current, requested, lineage, false);
         diff.findSteps();
         return diff.steps.isEmpty() && diff.rekeyed.isEmpty()
                 ? new Schemas.Plan(current, List.of())
@@ -61,7 +61,7 @@ public final class SchemaDiff {
 
     /** See {@link dev.hedgerow.schema.Schemas#compare}. */
     public static List<SchemaStep> compare(Schema before, Schema after) {
-        var diff = new SchemaDiff(before, after, Lineage.NONE, true);
+        var diff = new SchemaDiff(before, after, new SchemaLineage.Single(before), true);
         diff.findSteps();
         return List.copyOf(diff.steps);
     }
@@ -93,7 +93,7 @@ public final class SchemaDiff {
                             nodes);
             return moves ? renumbered(type, linked) : linked;
         });
-        int version = lineage.versions().stream().mapToInt(Schema::version).max().orElseThrow() + 1;
+        int version = lineage.newest() + 1;
         return new Schemas.Plan(
                 new Schema(
                         version,
@@ -175,7 +175,7 @@ public final class SchemaDiff {
      * one type, and not two of the same name.
      */
     private Optional<EntityType> twin(EntityType type, Predicate<EntityType> sameKind) {
-        return lineage.versions().stream()
+        return lineage.withType(type).stream()
                 .flatMap(version ->
                         Stream.<EntityType>concat(
                                 version.node(type.declaredName()).stream(),
@@ -188,7 +188,7 @@ public final class SchemaDiff {
                                     other,
                                     type,
                                     current.version(),
-                                    Lineage.NONE,
+                                    new SchemaLineage.Single(current),
                                     false,
                                     differences);
                     return keyOf(diff.shape()).equals(keyOf(other.shape()))
