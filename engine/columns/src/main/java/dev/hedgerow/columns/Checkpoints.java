@@ -80,12 +80,17 @@ final class Checkpoints {
         this.clock = environment.clock();
     }
 
+    /** Whether a version is of a kind that gets checkpoints. */
+    static boolean covers(GraphVersion version) {
+        return version.tables().count() >= ROWS_MIN
+                && version.file() == null
+                && version.lineage().tip().name().equals(Branch.MAIN);
+    }
+
     /** Counts the changes that led to a version, and writes it if enough have come together. */
     void changed(Graph graph, GraphVersion version, long changes) {
         long rows = version.tables().count();
-        if (rows < ROWS_MIN
-                || version.file() != null
-                || !version.lineage().tip().name().equals(Branch.MAIN)) {
+        if (!covers(version)) {
             return;
         }
         Unsaved now =

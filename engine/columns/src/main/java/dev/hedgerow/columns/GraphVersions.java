@@ -2,6 +2,7 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.VersionReader.Disk;
 import dev.hedgerow.columns.VersionTarget.Base;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -22,6 +23,7 @@ import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -225,6 +227,7 @@ public final class GraphVersions {
             return cached(target)
                     .or(() -> derived(target, max, Optional.of(deadline)))
                     .or(() -> fromFile(target, max, deadline))
+                    .or(() -> fromMain(target, max, deadline))
                     .orElseGet(() -> add(target, scan(target, deadline), VersionCache.SCANNED));
         } finally {
             end(task);
@@ -245,20 +248,22 @@ public final class GraphVersions {
      */
     private Optional<GraphVersion> derived(
             VersionTarget target, long costMax, Optional<Deadline> slow) {
-        return nearest(target, costMax)
+        return nearest(target, costMax, slow.isPresent())
                 .flatMap(base -> throughFork(target, base, costMax, slow))
                 .flatMap(base -> derive(target, base));
     }
 
-    private Optional<Base> nearest(VersionTarget target, long costMax) {
+    private Optional<Base> nearest(VersionTarget target, long costMax, boolean isThorough) {
         GraphId graph = target.graph().id();
         return target.nearest(
-                locked(() -> cache.neighbours(graph, target.view().lineage())), costMax);
+                locked(() -> cache.neighbours(graph, target.view().lineage(), isThorough)),
+                costMax);
     }
 
     /**
      * The fork point of the target's branch, if the path from the base passes it; else the base.
      * The fork point gets its computed vectors first, or each branch would read all of them again.
+     * A branch with many changes does without it: it would often write the same rows twice.
      *
      * @param slow empty if the caller must not wait, and then the result is empty if vectors have
      *     to be read
@@ -271,7 +276,13 @@ public final class GraphVersions {
         }
         try (GraphView fork = target.view().forkPoint()) {
             var step = new VersionTarget(target.graph(), fork, false);
-            Optional<GraphVersion> found = cached(step).or(() -> derive(step, base));
+            Optional<GraphVersion> found = cached(step);
+            if (found.isEmpty()
+                    && target.view()
+                            .distanceFrom(fork.lineage(), VersionReader.CHANGES_MIN)
+                            .isPresent()) {
+                found = derive(step, base);
+            }
             if (found.isPresent() && !vectors.isCurrent(found.get(), fork)) {
                 if (slow.isEmpty()) {
                     return Optional.empty();
@@ -302,16 +313,37 @@ public final class GraphVersions {
                     if (saved.commit().equals(target.view().lineage().commit())) {
                         return Optional.of(saved);
                     }
-                    return target.view()
-                            .distanceFrom(saved.lineage(), costMax)
-                            .flatMap(distance ->
-                                    throughFork(
-                                            target,
-                                            new Base(saved, distance.cost()),
-                                            costMax,
-                                            Optional.of(deadline)))
-                            .flatMap(base -> derive(target, base));
+                    return derivedFrom(target, saved, costMax, deadline);
                 });
+    }
+
+    /**
+     * Scans main instead of a branch that is near it, since all other branches can use that too.
+     */
+    private Optional<GraphVersion> fromMain(VersionTarget target, long costMax, Deadline deadline) {
+        if (target.view().lineage().tip().name().equals(Branch.MAIN)) {
+            return Optional.empty();
+        }
+        try (GraphView view = target.graph().view(ViewAddress.MAIN)) {
+            if (view.lineage().epoch() != target.view().lineage().epoch()
+                    || target.view().distanceFrom(view.lineage(), costMax).isEmpty()) {
+                return Optional.empty();
+            }
+            var main = VersionTarget.of(target.graph(), ViewAddress.MAIN, view);
+            return derivedFrom(
+                    target,
+                    cached(main)
+                            .orElseGet(() -> add(main, scan(main, deadline), VersionCache.SCANNED)),
+                    costMax,
+                    deadline);
+        }
+    }
+
+    private Optional<GraphVersion> derivedFrom(
+            VersionTarget target, GraphVersion version, long costMax, Deadline deadline) {
+        return target.nearest(List.of(version), costMax)
+                .flatMap(base -> throughFork(target, base, costMax, Optional.of(deadline)))
+                .flatMap(base -> derive(target, base));
     }
 
     private GraphVersion scan(VersionTarget target, Deadline deadline) {
@@ -396,7 +428,8 @@ public final class GraphVersions {
                     && lineage.epoch() == version.epoch()
                     && lineage.schemaVersion() == version.schema().version()
                     && view.follows(parent)) {
-                GraphVersion head = reader.changed(graph, version, lineage, version.tables(), rows);
+                GraphVersion head =
+                        reader.changed(graph, version, lineage, version.tables(), rows, 0);
                 var _ = add(graph.id(), head.withFill(version.fill()), 1 + rows, true);
             }
         } catch (HedgerowException e) {

@@ -58,6 +58,8 @@ final class VersionCache {
     /** Those of a small graph can use this share of the budget. */
     private static final int BUDGET_SHARE = 64;
 
+    private static final int LIKELY = 16;
+
     private final long budget;
     private final LongSupplier others;
     private final Map<GraphId, Family> families = new HashMap<>();
@@ -188,14 +190,17 @@ final class VersionCache {
      * Up to three versions from which a commit may be cheap to derive, judged by time: its nearest
      * ancestor, the nearest later commit of the branches that it follows, and the nearest commit of
      * another branch.
+     *
+     * @param isThorough false to look only at the {@link #likely} ones, whatever the number of
+     *     versions
      */
-    List<GraphVersion> neighbours(GraphId graph, Lineage target) {
+    List<GraphVersion> neighbours(GraphId graph, Lineage target, boolean isThorough) {
         Family family = families.get(graph);
         if (family == null) {
             return List.of();
         }
         Map<Relation, Neighbour> nearest = new EnumMap<>(Relation.class);
-        for (Entry entry : family.cached.values()) {
+        for (Entry entry : isThorough ? family.cached.values() : likely(family, target)) {
             long commit = entry.version.commit().value();
             long common = entry.version.lineage().commonUntil(target).value();
             Relation relation =
@@ -211,6 +216,22 @@ final class VersionCache {
                     (known, other) -> other.time() < known.time() ? other : known);
         }
         return nearest.values().stream().map(Neighbour::version).toList();
+    }
+
+    /** The most recently used versions, and the heads and fork points of the nearest ancestors. */
+    private static List<Entry> likely(Family family, Lineage target) {
+        Stream<Entry> related =
+                target.tip()
+                        .downwards()
+                        .limit(LIKELY)
+                        .flatMap(each ->
+                                Stream.of(
+                                        family.newest.get(each.branch()),
+                                        family.cached.get(each.upTo())))
+                        .filter(Objects::nonNull);
+        return Stream.concat(
+                        related, family.cached.sequencedValues().reversed().stream().limit(LIKELY))
+                .toList();
     }
 
     private enum Relation {

@@ -17,6 +17,9 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.search.SearchIndexes;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -40,7 +43,13 @@ final class VersionReader {
     /** A version with more changes than this share of its rows is built again, which is faster. */
     private static final int CHANGED_SHARE = 8;
 
-    private static final int CHANGES_MIN = 10_000;
+    /**
+     * The share for a branch. A scan merges its layers on one thread, and the result shares no
+     * chunk with its relatives.
+     */
+    private static final int BRANCH_CHANGED_SHARE = 2;
+
+    static final int CHANGES_MIN = 10_000;
 
     /** The memory of a version is counted again when it may have grown by this share. */
     private static final int UNCOUNTED_SHARE = 16;
@@ -109,11 +118,15 @@ final class VersionReader {
      * it.
      */
     long costMax(GraphView view) {
-        return costMax(view.count());
+        return costMax(
+                view.count(),
+                view.lineage().tip().name().equals(Branch.MAIN)
+                        ? CHANGED_SHARE
+                        : BRANCH_CHANGED_SHARE);
     }
 
-    private long costMax(long rows) {
-        return Math.max(CHANGES_MIN, Math.min(rows / CHANGED_SHARE, budget / BYTES_PER_KEY));
+    private long costMax(long rows, int share) {
+        return Math.max(CHANGES_MIN, Math.min(rows / share, budget / BYTES_PER_KEY));
     }
 
     /** The version of a view; empty if the base's branch was deleted, or its file is damaged. */
@@ -150,12 +163,26 @@ final class VersionReader {
                     if (chunks.hasFile()) {
                         return Optional.of(inFile(graph, view.lineage(), tables, chunks.file()));
                     }
+                    long count = batches.count();
                     return Optional.of(
-                            isMigrated
-                                    ? counted(graph, base, view.lineage(), tables, batches.count())
+                            isMigrated && !onlyAdds(base.schema(), view.schema())
+                                    ? counted(graph, base, view.lineage(), tables, count)
                                     : changed(
-                                            graph, base, view.lineage(), tables, batches.count()));
+                                            graph,
+                                            base,
+                                            view.lineage(),
+                                            tables,
+                                            count,
+                                            isMigrated ? chunks.held() : 0));
                 });
+    }
+
+    /**
+     * Such tables need what they did, and their new columns. To count all of them would cost more
+     * than the change.
+     */
+    private static boolean onlyAdds(Schema before, Schema after) {
+        return Schemas.compare(before, after).stream().allMatch(SchemaStep::isNewPart);
     }
 
     /** Runs a builder. A file that it has begun is deleted if it fails. */
@@ -176,10 +203,16 @@ final class VersionReader {
      * A version with tables that were derived from those of the base.
      *
      * @param changes the number of changed rows
+     * @param columnBytes of new columns
      */
     GraphVersion changed(
-            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
-        GraphVersion version = resized(graph, base, lineage, tables, changes);
+            Graph graph,
+            GraphVersion base,
+            Commit.Lineage lineage,
+            Tables tables,
+            long changes,
+            long columnBytes) {
+        GraphVersion version = resized(graph, base, lineage, tables, changes, columnBytes);
         if (files != null) {
             files.checkpoints().changed(graph, version, changes);
         }
@@ -187,9 +220,15 @@ final class VersionReader {
     }
 
     private GraphVersion resized(
-            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
+            Graph graph,
+            GraphVersion base,
+            Commit.Lineage lineage,
+            Tables tables,
+            long changes,
+            long columnBytes) {
         Size old = base.size();
-        long added = changes * (base.file() == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES);
+        long added =
+                columnBytes + changes * (base.file() == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES);
         var size =
                 new Size(
                         old.counted(),
@@ -199,7 +238,7 @@ final class VersionReader {
         // a restart derives the head of main from its file only up to some distance
         if (base.file() != null
                 && lineage.tip().name().equals(Branch.MAIN)
-                && size.unsaved() > costMax(tables.count()) / 2) {
+                && size.unsaved() > costMax(tables.count(), CHANGED_SHARE) / 2) {
             return inFile(graph, lineage, tables, fileFor(graph, base.file(), tables));
         }
         long bytes = size.bytes(tables);
@@ -220,7 +259,7 @@ final class VersionReader {
 
     /** A version of the same commit, with more values in its columns. */
     GraphVersion grown(Graph graph, GraphVersion base, Tables tables) {
-        return resized(graph, base, base.lineage(), tables, 0);
+        return resized(graph, base, base.lineage(), tables, 0, 0);
     }
 
     private GraphVersion counted(
@@ -304,7 +343,9 @@ final class VersionReader {
                                     ? inFile(graph, lineage, tables, chunks.file())
                                     : version(graph, lineage, tables, null);
                         });
-        if (version.file() == null && target.environment().clock().nanos() - begun > SLOW_NANOS) {
+        if (version.file() == null
+                && (Checkpoints.covers(version)
+                        || target.environment().clock().nanos() - begun > SLOW_NANOS)) {
             target.checkpoints().start(graph, version);
         }
         return version;

@@ -28,8 +28,11 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.search.SearchIndexes;
 import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.ForwardingStore;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -139,6 +143,118 @@ class DerivedVersionsTest {
         var _ =
                 store.transact(
                         tx -> graph.changeSchema(tx, branch, schema, Optional.empty(), "ann"));
+    }
+
+    /**
+     * Rewrites a number of items in a line of branches, each of which also deletes one and adds
+     * links.
+     */
+    private ViewAddress line(String prefix, int depth, int rows) {
+        ViewAddress at = ViewAddress.MAIN;
+        for (int level = 0; level < depth; level++) {
+            String name = prefix + level;
+            branch(name, at);
+            var changes = new ArrayList<Row>();
+            for (int id = rows - level; id > 0; id--) {
+                changes.add(item(id, name));
+            }
+            for (int id = 0; id < 100; id++) {
+                changes.add(edge(RowOperation.DEFAULT, "Link", id, level));
+            }
+            changes.add(node(RowOperation.DELETE, "Item", Map.of("id", ROWS - 1 - level)));
+            write(name, changes);
+            at = new ViewAddress.Head(name);
+        }
+        return at;
+    }
+
+    @Test
+    void coldBranchesShareOneScanOfMain() {
+        fill();
+        ViewAddress first = line("a", 2, 3_000);
+        ViewAddress second = line("b", 2, 3_000);
+
+        assertEqualsTheStore(first);
+        assertEqualsTheStore(second);
+        assertEqualsTheStore(ViewAddress.MAIN);
+        assertThat(versions.statistics().scanned()).isOne();
+    }
+
+    @Test
+    void branchThatChangedAThirdOfTheRowsIsDerivedInOneStep() {
+        write("main", IntStream.range(0, 3 * ROWS).mapToObj(id -> item(id, "")).toList());
+        var _ = get(ViewAddress.MAIN);
+
+        assertEqualsTheStore(line("a", 2, 11_000));
+        assertThat(versions.statistics().scanned()).isOne();
+        assertThat(versions.statistics().derived()).isOne();
+    }
+
+    @Test
+    void changedRowsOfABranchAreReadInPages() {
+        fill();
+        ViewAddress tip = line("a", 3, 3_000);
+        var _ = get(ViewAddress.MAIN);
+        var counted = new CountedReads(store);
+        graph = new Graphs(counted, environment).open(graph.id());
+
+        var _ = get(tip);
+        assertThat(counted.calls.get()).isLessThan(300);
+        assertEqualsTheStore(tip);
+    }
+
+    /** Counts the point reads and scans of snapshots. */
+    private static final class CountedReads extends ForwardingStore {
+        final AtomicInteger calls = new AtomicInteger();
+
+        CountedReads(Store store) {
+            super(store);
+        }
+
+        @Override
+        public Snapshot snapshot() {
+            return counted(super.snapshot());
+        }
+
+        @Override
+        public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
+            return counted(super.snapshot(keys, at));
+        }
+
+        private Snapshot counted(Snapshot snapshot) {
+            return (Snapshot)
+                    Proxy.newProxyInstance(
+                            Snapshot.class.getClassLoader(),
+                            new Class<?>[] {Snapshot.class},
+                            (_, method, arguments) -> {
+                                calls.addAndGet(arguments == null ? 0 : 1);
+                                return method.invoke(snapshot, arguments);
+                            });
+        }
+    }
+
+    @Test
+    void addedPropertiesShareTheColumnsAndTheirOwnChunks() {
+        fill();
+        var _ = get(ViewAddress.MAIN);
+        long before = versions.bytes();
+        branch("a", ViewAddress.MAIN);
+        migrate(
+                "a",
+                ITEMS.replace(
+                        "count: U32?", "count: U32?  weight: F64 @default(1.5)  note: String?"));
+
+        assertEqualsTheStore(new ViewAddress.Head("a"));
+        assertThat(versions.bytes() - before).isLessThan(2L * ROWS);
+        write(
+                "a",
+                List.of(
+                        node(
+                                RowOperation.MERGE,
+                                "Item",
+                                Map.of("id", 5_000, "weight", 2.5, "note", "only here"))));
+        assertEqualsTheStore(new ViewAddress.Head("a"));
+        assertThat(versions.statistics().scanned()).isOne();
     }
 
     @Test

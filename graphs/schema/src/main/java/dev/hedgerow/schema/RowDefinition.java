@@ -1,6 +1,7 @@
 package dev.hedgerow.schema;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** The properties and rules of a node or edge type. It is created once with its schema. */
 public final class RowDefinition {
@@ -25,6 +27,9 @@ public final class RowDefinition {
     private final Map<Integer, Conversion> conversions;
     private final Map<String, Property> byName = new LinkedHashMap<>();
     private final Map<Integer, Property> byNumber = new LinkedHashMap<>();
+
+    /** Ascending: the number of each property in the high half, and its ordinal in the low one. */
+    private final long[] ordinals;
 
     /**
      * An optional vector with {@code @embed}. The node computes it for the rows that have none.
@@ -91,6 +96,11 @@ public final class RowDefinition {
             byName.put(property.name(), property);
             byNumber.put(property.number(), property);
         }
+        ordinals =
+                IntStream.range(0, properties.size())
+                        .mapToLong(i -> (long) properties.get(i).number() << Integer.SIZE | i)
+                        .sorted()
+                        .toArray();
         this.key = key.stream().map(this::property).toList();
         var own = new TreeMap<>(conversions);
         own.keySet().removeIf(number -> number != ROWS && !byNumber.containsKey(number));
@@ -133,6 +143,23 @@ public final class RowDefinition {
 
     public Optional<Property> find(int number) {
         return Optional.ofNullable(byNumber.get(number));
+    }
+
+    /**
+     * The index of a property in {@link #properties}, or -1. Other branches leave gaps in the
+     * numbers.
+     */
+    public int ordinal(int number) {
+        if (number > 0
+                && number <= ordinals.length
+                && ordinals[number - 1] >> Integer.SIZE == number) {
+            return (int) ordinals[number - 1];
+        }
+        int found = Arrays.binarySearch(ordinals, (long) number << Integer.SIZE);
+        int at = found < 0 ? ~found : found;
+        return at < ordinals.length && ordinals[at] >> Integer.SIZE == number
+                ? (int) ordinals[at]
+                : -1;
     }
 
     /** The property with this number, which must exist. */

@@ -67,6 +67,11 @@ public sealed interface SchemaStep {
                 });
     }
 
+    /** Whether it adds a type or a property, which changes no stored row or index entry. */
+    default boolean isNewPart() {
+        return this instanceof AddType || this instanceof AddProperty;
+    }
+
     default Kind kind() {
         return switch (this) {
             case AddType _, AddProperty _, AddIndex _, AddRule _, CheckRule _, Declare _ ->

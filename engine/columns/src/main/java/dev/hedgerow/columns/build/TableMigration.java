@@ -91,12 +91,11 @@ public final class TableMigration {
     private List<Column> columns(EntityType type, EntityType old, List<Column> columns, int rows) {
         var migrated = new ArrayList<Column>();
         for (Property property : type.properties()) {
+            int ordinal = old.shape().ordinal(property.number());
             migrated.add(
-                    old.shape()
-                            .find(property.number())
-                            .map(known -> columns.get(old.properties().indexOf(known)))
-                            .map(column -> converted(column, property, rows))
-                            .orElseGet(() -> filled(property, rows)));
+                    ordinal < 0
+                            ? builder(property).repeat(property.filler(), rows)
+                            : converted(columns.get(ordinal), property, rows));
         }
         return migrated;
     }
@@ -125,15 +124,6 @@ public final class TableMigration {
                     list.stream().map(each -> converted(each, element)).toList();
             default -> value;
         };
-    }
-
-    private Column filled(Property property, int rows) {
-        var builder = builder(property);
-        for (int row = 0; row < rows; row++) {
-            property.filler().ifPresent(builder::add);
-            builder.endRow();
-        }
-        return builder.build();
     }
 
     private ColumnBuilder builder(Property property) {

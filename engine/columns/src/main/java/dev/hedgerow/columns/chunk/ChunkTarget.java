@@ -59,6 +59,11 @@ public final class ChunkTarget implements AutoCloseable {
         return isGranted;
     }
 
+    /** The bytes that are taken. */
+    public long held() {
+        return held;
+    }
+
     /** Returns bytes that were taken. */
     public void give(long bytes) {
         var _ = take(-bytes);

@@ -220,6 +220,11 @@ public final class Paged<T> {
             put(size, StoredChunk.append(chunk, format, file));
         }
 
+        /** Adds the last chunk once more, without a copy. */
+        public void repeatLast() {
+            put(size, entry(size - 1));
+        }
+
         /** The chunk or its {@link CachedChunk}. It reads no file. */
         @Nullable Object entry(int index) {
             return pages[index >>> SHIFT][index & MASK];

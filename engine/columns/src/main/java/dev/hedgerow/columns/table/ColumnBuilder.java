@@ -6,6 +6,7 @@ import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.ColumnFormat;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.chunk.Paged;
+import java.util.Optional;
 
 /** Builds a column from its first row to the last. */
 public final class ColumnBuilder {
@@ -81,6 +82,23 @@ public final class ColumnBuilder {
         target.give(taken);
         taken = 0;
         chunks.add(chunk.build(), format, target);
+    }
+
+    /** Builds a column with the same value or null in all rows. It must have no rows so far. */
+    public Column repeat(Optional<Object> typed, int count) {
+        // search indexes tell texts and vectors apart by their chunks
+        boolean isShared =
+                typed.isEmpty() || type.isInteger() || type.form() == ChunkBuilder.Form.REAL;
+        while (rows < count) {
+            if (isShared && rows >= Chunk.ROWS && count - rows >= Chunk.ROWS) {
+                chunks.repeatLast();
+                rows += Chunk.ROWS;
+            } else {
+                typed.ifPresent(this::add);
+                endRow();
+            }
+        }
+        return build();
     }
 
     public Column build() {

@@ -26,20 +26,8 @@ public final class TableRow extends AbstractMap<Integer, Object> implements Colu
     }
 
     private @Nullable Column column(@Nullable Object key) {
-        List<Property> properties = table.type().properties();
-        int number = key instanceof Integer known ? known : 0;
-        // Until a property is dropped, the numbers count the columns.
-        if (number > 0
-                && number <= properties.size()
-                && properties.get(number - 1).number() == number) {
-            return table.columns().get(number - 1);
-        }
-        for (int i = 0; i < properties.size(); i++) {
-            if (properties.get(i).number() == number) {
-                return table.columns().get(i);
-            }
-        }
-        return null;
+        int ordinal = key instanceof Integer number ? table.type().shape().ordinal(number) : -1;
+        return ordinal < 0 ? null : table.columns().get(ordinal);
     }
 
     @Override
@@ -95,8 +83,13 @@ public final class TableRow extends AbstractMap<Integer, Object> implements Colu
         if (!(other instanceof TableRow twin)) {
             return decoded().equals(other);
         }
-        for (Property property : table.type().properties()) {
-            if (!ColumnView.agree(this, twin, property.number())) {
+        List<Property> properties = table.type().properties();
+        List<Column> columns = table.columns();
+        List<Column> others = twin.table.columns();
+        for (int i = 0; i < columns.size(); i++) {
+            boolean isShared =
+                    twin.row == row && i < others.size() && columns.get(i).equals(others.get(i));
+            if (!isShared && !ColumnView.agree(this, twin, properties.get(i).number())) {
                 return false;
             }
         }

@@ -10,6 +10,7 @@ import dev.hedgerow.columns.table.TableRow;
 import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,16 +48,19 @@ final class ChangedRows {
 
     /** The keys of all rows, also of those that are unchanged in the end. */
     List<EntityKey> keys(GraphTables after) {
-        var keys = new LinkedHashSet<EntityKey>();
+        var keys = new ArrayList<EntityKey>();
+        boolean hasDeleted = false;
         for (boolean isNode : List.of(true, false)) {
-            of(isNode)
-                    .forEach((place, rows) -> {
-                        for (int row : rows.sortedRows()) {
-                            keys.add(after.identity(after.table(isNode, place), row));
-                        }
-                    });
+            for (Map.Entry<Integer, ColumnPatch> each : of(isNode).entrySet()) {
+                EntityTable table = after.table(isNode, each.getKey());
+                for (int row : each.getValue().sortedRows()) {
+                    keys.add(after.identity(table, row));
+                    hasDeleted |= !table.rows().exists(row);
+                }
+            }
         }
-        return List.copyOf(keys);
+        // only an entity that was deleted and created again has two rows
+        return List.copyOf(hasDeleted ? new LinkedHashSet<>(keys) : keys);
     }
 
     /** One change for each key that differs; see {@link WrittenRows}. */

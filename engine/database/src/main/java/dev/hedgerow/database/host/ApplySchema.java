@@ -116,9 +116,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                         && (request.ifVersion() == 0 || request.ifVersion() == plan.version())
                         && plan.steps().stream()
                                 .map(SchemaMigrationResult.Assessment::step)
-                                .allMatch(step ->
-                                        step instanceof SchemaStep.AddType
-                                                || step instanceof SchemaStep.AddProperty)
+                                .allMatch(SchemaStep::isNewPart)
                         && unfinished
                                 .find(tx, this, request.graph(), request.branch(), plan.version())
                                 .isEmpty();

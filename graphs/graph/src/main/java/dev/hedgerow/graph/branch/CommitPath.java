@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Lineage;
 import dev.hedgerow.graph.Segment;
+import dev.hedgerow.graph.load.SortedLookup;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -15,12 +16,18 @@ import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -33,6 +40,8 @@ import java.util.function.Predicate;
  * there.
  */
 public final class CommitPath {
+
+    private static final int POINT_READS_MAX = 64;
 
     private final GraphContext context;
     private final BranchSnapshot view;
@@ -127,7 +136,7 @@ public final class CommitPath {
     public boolean eachChange(Predicate<Change> visitor) {
         RowMapper mapper = context.rows(to.schemaVersion());
         Set<Ref> nodes = new LinkedHashSet<>();
-        Set<Ref> later = new LinkedHashSet<>();
+        Set<Ref> edges = new LinkedHashSet<>();
         boolean complete =
                 walk((reader, space, entry) ->
                         CommitCodec.changed(
@@ -136,33 +145,50 @@ public final class CommitPath {
                                 entry,
                                 key -> {
                                     Ref ref = key.ref();
-                                    if (mapper.schema().find(ref.type()).isPresent()) {
-                                        (ref instanceof Ref.NodeRef ? nodes : later).add(ref);
-                                    }
+                                    (ref instanceof Ref.NodeRef ? nodes : edges).add(ref);
                                     return true;
                                 }));
         if (!complete) {
             return false;
         }
-        for (Ref ref : nodes) {
-            Optional<Entry> row = row(ref);
-            if (row.isEmpty()) {
-                later.add(ref);
-            } else if (!visitor.test(change(mapper, ref, row))) {
-                return false;
-            }
+        Predicate<Ref> isDropped = ref -> mapper.schema().find(ref.type()).isEmpty();
+        nodes.removeIf(isDropped);
+        edges.removeIf(isDropped);
+        var deleted = new ArrayList<Ref>();
+        return eachRow(
+                        nodes,
+                        (ref, row) ->
+                                row.isEmpty()
+                                        ? deleted.add(ref)
+                                        : visitor.test(change(mapper, ref, row)))
+                && eachRow(edges, (ref, row) -> visitor.test(change(mapper, ref, row)))
+                && deleted.stream()
+                        .allMatch(ref -> visitor.test(change(mapper, ref, Optional.empty())));
+    }
+
+    /** Reads many rows in key order, and a few by point reads, which the row cache can answer. */
+    private boolean eachRow(Set<Ref> refs, BiPredicate<Ref, Optional<Entry>> visitor) {
+        if (refs.size() <= POINT_READS_MAX) {
+            return refs.stream()
+                    .allMatch(ref -> visitor.test(ref, view.layers().get(space -> space.row(ref))));
         }
-        for (Ref ref : later) {
-            Optional<Entry> row = ref instanceof Ref.NodeRef ? Optional.empty() : row(ref);
-            if (!visitor.test(change(mapper, ref, row))) {
-                return false;
+        record Sought(byte[] key, Ref ref) {}
+        var byType = new TreeMap<Integer, List<Sought>>();
+        for (Ref ref : refs) {
+            byType.computeIfAbsent(ref.type(), _ -> new ArrayList<>())
+                    .add(new Sought(ref.tuple().encode(), ref));
+        }
+        for (List<Sought> sought : byType.values()) {
+            EntityType type = context.rows(to.schemaVersion()).of(sought.getFirst().ref()).type();
+            var lookup = new SortedLookup(view.layers(), space -> space.rowPrefix(type));
+            sought.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));
+            for (Sought each : sought) {
+                if (!visitor.test(each.ref(), lookup.get(each.key(), 0, each.key().length))) {
+                    return false;
+                }
             }
         }
         return true;
-    }
-
-    private Optional<Entry> row(Ref ref) {
-        return view.layers().get(space -> space.row(ref));
     }
 
     private static Change change(RowMapper mapper, Ref ref, Optional<Entry> row) {

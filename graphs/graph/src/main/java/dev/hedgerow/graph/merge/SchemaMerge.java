@@ -88,7 +88,7 @@ final class SchemaMerge {
                 Schemas.reverted(
                         then,
                         present.schema(),
-                        graphContext.lineage(reader, branch.schemaVersion()));
+                        graphContext.schemaLineage(reader, branch.schemaVersion()));
         checkNotErased(reader, graphContext, present.schema(), reverted);
         return new Result(
                 present.schema(), new RowMapper(reverted), true, List.of(branch.schemaVersion()));
@@ -190,7 +190,9 @@ final class SchemaMerge {
             Schema result =
                     request.source() == MergeRequest.Source.REVERT
                             ? Schemas.reverted(
-                                    merged, target, graphContext.lineage(reader, target.version()))
+                                    merged,
+                                    target,
+                                    graphContext.schemaLineage(reader, target.version()))
                             : merged;
             checkNotErased(reader, graphContext, target, result);
             checkStored(result);

@@ -72,7 +72,8 @@ public final class SchemaMigration {
     private Schemas.Plan plan(Reader reader, BranchRecord branch, Schema requested) {
         int version = branch.schemaVersion();
         Schema current = context.rows(version).schema();
-        Schemas.Plan plan = Schemas.evolve(current, requested, context.lineage(reader, version));
+        Schemas.Plan plan =
+                Schemas.evolve(current, requested, context.schemaLineage(reader, version));
         Ownership.of(reader, space(branch)).check(current, plan.result());
         return plan;
     }

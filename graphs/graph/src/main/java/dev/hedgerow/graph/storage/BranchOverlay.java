@@ -129,6 +129,12 @@ public final class BranchOverlay {
         return topmost(key).filter(Layer::isRow);
     }
 
+    /** The same with another way to read the key in a layer. */
+    public Optional<Entry> get(
+            Function<BranchKeys, Key> key, Function<Layer, Optional<Entry>> read) {
+        return topmost(key, 0, read).filter(Layer::isRow);
+    }
+
     /** The entry of the topmost layer that has one. It can be a tombstone. */
     public Optional<Entry> topmost(Function<BranchKeys, Key> key) {
         return topmost(key, 0);
@@ -146,13 +152,18 @@ public final class BranchOverlay {
      * @param depthMin of the last layer that is read
      */
     private Optional<Entry> topmost(Function<BranchKeys, Key> key, int depthMin) {
-        Optional<Entry> entry = top.reader().get(key.apply(top.space()));
+        return topmost(key, depthMin, layer -> layer.reader().get(key.apply(layer.space())));
+    }
+
+    private Optional<Entry> topmost(
+            Function<BranchKeys, Key> key, int depthMin, Function<Layer, Optional<Entry>> read) {
+        Optional<Entry> entry = read.apply(top);
         if (entry.isPresent() || lineage.depth() <= depthMin) {
             return entry;
         }
         var below = ancestorsWith(key, depthMin);
         for (Layer layer = below.next(); layer != null; layer = below.next()) {
-            entry = layer.reader().get(key.apply(layer.space()));
+            entry = read.apply(layer);
             if (entry.isPresent()) {
                 break;
             }

@@ -92,7 +92,7 @@ public record GraphContext(
     }
 
     /** What a new version must respect, for a branch that has this one. */
-    public SchemaLineage lineage(Reader reader, int version) {
+    public SchemaLineage schemaLineage(Reader reader, int version) {
         return new SchemaIndex(this, reader).seenFrom(version);
     }
 
