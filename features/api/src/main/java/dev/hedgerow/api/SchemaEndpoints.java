@@ -28,9 +28,10 @@ public interface SchemaEndpoints {
     record SchemaRequest(String graph, Schema.ChangeSchema body) {}
 
     /**
-     * Migrates a branch to a schema, as an operation. Reads and writes continue. If the migration
-     * is impossible, the response is the problem {@code schema_invalid} with the reasons. The
-     * status is 200 if the branch already follows this schema.
+     * Migrates a branch to a schema, as an operation. One that only adds types and properties has
+     * ended with the response, unless it has to wait for another. Reads and writes continue. If the
+     * migration is impossible, the response is the problem {@code schema_invalid} with the reasons.
+     * The status is 200 if the branch already follows this schema.
      */
     Endpoint<SchemaRequest, Schema.Plan> APPLY_SCHEMA =
             Endpoint.post("/v1/graphs/{graph}/schema/apply", SchemaRequest.class, Schema.Plan.class)

@@ -70,8 +70,9 @@ class OperateTest {
         String schema = LiveServer.TOWNS;
         for (int round = 0; waiting.isEmpty() && round < 50; round++) {
             for (int i = 0; i < 10; i++) {
-                // each has the properties of all before, so their order does not matter
-                String added = "km: F64?  p%dx%d: I64? ".formatted(round, i);
+                // each has the properties of all before, so their order does not matter;
+                // without the index, the request itself would end the operation
+                String added = "km: F64?  p%dx%d: I64? @index ".formatted(round, i);
                 schema = schema.replace("km: F64?", added);
                 var body = Map.of("schema", schema);
                 server.post("/v1/graphs/towns/schema/apply", body);
