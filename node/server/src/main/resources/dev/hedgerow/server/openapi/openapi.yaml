@@ -153,7 +153,7 @@ paths:
     post:
       tags: [Schema]
       operationId: applySchema
-      description: "Migrates a branch to a schema, as an operation. Reads and writes continue. If the migration is impossible, the response is the problem `schema_invalid` with the reasons. The status is 200 if the branch already follows this schema."
+      description: "Migrates a branch to a schema, as an operation. One that only adds types and properties has ended with the response, unless it has to wait for another. Reads and writes continue. If the migration is impossible, the response is the problem `schema_invalid` with the reasons. The status is 200 if the branch already follows this schema."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
