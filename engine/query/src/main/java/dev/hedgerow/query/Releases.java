@@ -324,12 +324,11 @@ public final class Releases {
     /** Deletes the release of a deleted branch. */
     void drop(GraphId graph, String branch) {
         store.transact(tx -> {
-            remove(tx, graph, branch);
-            return branch;
-        });
-    }
-
-    private static void remove(Transaction tx, GraphId graph, String branch) {
+            // Most branches have no release, and a transaction that writes nothing needs no commit.
+            if (tx.get(QueryKeys.release(graph, branch)).isPresent()) {
+                remove(tx, graph, branch);
+            }
+            return branch; }); } private static void remove(Transaction tx, GraphId graph, String branch) {
         tx.delete(QueryKeys.release(graph, branch));
         tx.unprotect(QueryKeys.kept(graph, branch, "release"));
         tx.unprotect(QueryKeys.kept(graph, branch, "previous"));

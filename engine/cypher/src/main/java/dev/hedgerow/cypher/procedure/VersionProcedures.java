@@ -46,7 +46,7 @@ final class VersionProcedures {
         return List.of(
                 Procedure.reading(
                         "hedgerow.changes() YIELD " + CHANGE,
-                        "The changes that a check judges, or that the branch has made since its merge base. See [Versions in Cypher](../how-to/versions/cypher.md).",
+                        "The changes that a check judges, or that the branch has made since its merge base. See [Versions in Cypher](../how-to/versions/versions-in-cypher.md).",
                         call ->
                                 stream(
                                         call,

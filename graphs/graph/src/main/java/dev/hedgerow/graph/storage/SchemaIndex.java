@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * versions that define a part, by the hash of its name. Users of the index verify what they find.
  *
  * <p>The transaction that writes a version also indexes it. Versions that the index lacks, the
- * first one and those of release 0.1.0, are indexed in memory until then. Not thread-safe.
+ * first one and those of earlier builds, are indexed in memory until then. Not thread-safe.
  */
 public final class SchemaIndex {
     /** In place of a type, the graph; in place of a property, the type. */
