@@ -2323,6 +2323,8 @@ export interface ReviewEffect {
     brokenQueries: string[];
     /** The first 100 branches besides `from`, live or deleted, whose commits the merge brings */
     otherBranches: string[];
+    /** The number of all such branches */
+    otherBranchCount: number;
     /** Why commits of another owner block the merge, unless an administrator gives a reason */
     foreignCommits?: string;
 }

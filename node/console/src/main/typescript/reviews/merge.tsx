@@ -104,7 +104,9 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
                 <Gate
                     tone={effect.foreignCommits ? "removed" : "changed"}
                     icon={effect.foreignCommits ? <CircleX /> : <CircleAlert />}
-                    title={`It brings commits of ${effect.otherBranches.join(", ")}`}
+                    title={`It brings commits of ${effect.otherBranches.slice(0, 10).join(", ")}${
+                        effect.otherBranchCount > 10 ? `, and ${effect.otherBranchCount - 10} more` : ""
+                    }`}
                 >
                     {effect.foreignCommits ?? "They count as merged afterwards, also if this branch has undone them."}
                 </Gate>

@@ -307,7 +307,7 @@ class MainTest {
     void deletingABranchWithoutATerminalWantsYes() {
         assertThat(run("branch", "delete", "g", "dev")).isEqualTo(2);
         assertThat(node.asked()).isEmpty();
-        assertThat(err()).contains("This deletes dev and its commits", "--yes");
+        assertThat(err()).contains("This deletes dev and the commits that no fork has", "--yes");
         assertThat(run("branch", "delete", "g", "dev", "--yes")).isZero();
     }
 

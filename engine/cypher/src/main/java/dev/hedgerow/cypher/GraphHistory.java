@@ -153,7 +153,7 @@ public interface GraphHistory {
             Commit commit,
             Change change,
             boolean isComplete,
-            List<Commit> merged,
+            List<Revision> merged,
             boolean isMergedTruncated) {}
 
     /**

@@ -361,7 +361,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 change,
                                 stored.complete(),
                                 stored.merged().stream()
-                                        .map(each -> commit(each.commit()))
+                                        .flatMap(each -> revision(each).stream())
                                         .toList(),
                                 stored.mergedTruncated()));
     }

@@ -328,7 +328,11 @@ public final class Releases {
             if (tx.get(QueryKeys.release(graph, branch)).isPresent()) {
                 remove(tx, graph, branch);
             }
-            return branch; }); } private static void remove(Transaction tx, GraphId graph, String branch) {
+            return branch;
+        });
+    }
+
+    private static void remove(Transaction tx, GraphId graph, String branch) {
         tx.delete(QueryKeys.release(graph, branch));
         tx.unprotect(QueryKeys.kept(graph, branch, "release"));
         tx.unprotect(QueryKeys.kept(graph, branch, "previous"));

@@ -101,6 +101,7 @@ public record Review(
      *     merge
      * @param otherBranches the first 100 branches besides {@code from}, live or deleted, whose
      *     commits the merge brings
+     * @param otherBranchCount the number of all such branches
      * @param foreignCommits why commits of another owner block the merge, unless an administrator
      *     gives a reason
      */
@@ -119,6 +120,7 @@ public record Review(
             List<SchemaChange> schema,
             List<String> brokenQueries,
             List<String> otherBranches,
+            int otherBranchCount,
             Optional<String> foreignCommits) {}
 
     /**

@@ -210,7 +210,7 @@ public final class BranchResource {
                 head.toString(),
                 branch.parent(),
                 Optional.of(ResponseFormats.time(branch.created().instant())),
-                branch.parent().map(_ -> branch.fork().toString()),
+                branch.parent().map(_ -> forkCommit(open, branch, head).toString()),
                 branch.rules().isProtected(),
                 branch.rules().allowsSelfMerge(),
                 branch.rules().approvals(),
@@ -236,6 +236,13 @@ public final class BranchResource {
                         .map(OperationViews::withoutSteps),
                 end.map(ResponseFormats::time),
                 lifetime.flatMap(Lifetime::deleteOnMerge).orElse(false));
+    }
+
+    /** The fork point is a timestamp of the store, which is seldom that of a commit. */
+    private static CommitTimestamp forkCommit(Graph open, Branch branch, CommitTimestamp head) {
+        return head.isAfter(branch.fork())
+                ? open.log(branch.name(), Optional.of(branch.fork().next()), 1).getFirst().id()
+                : head;
     }
 
     /** Sets whether only merges of reviews change a branch. */

@@ -292,8 +292,14 @@ public final class RowResource {
                 && (changes.isEmpty() || (!isKnown && open.schema(Branch.MAIN).isOpen()))) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,
-                    "There is no node %s in %s@%s, and there was none; only nodes have a history"
-                            .formatted(node, open.entry().name(), branch));
+                    "There is no node %s in %s@%s, and there was none; %s"
+                            .formatted(
+                                    node,
+                                    open.entry().name(),
+                                    branch,
+                                    open.schema(Branch.MAIN).isOpen()
+                                            ? "an open graph finds a node by its elementId(), not by a property"
+                                            : "only nodes have a history"));
         }
         return new History.NodeHistory(
                 open.entry().name(),

@@ -28,11 +28,10 @@ import java.util.function.Consumer;
  */
 record ForeignCommits(Core core) {
 
-    /** The other branches whose commits a merge brings. */
+    /** The other branches whose commits a merge brings. Deleted ones can share a name. */
     static List<String> branches(Graph graph, MergeRequest merge) {
         return graph.thirdBranches(merge, _ -> false).stream()
                 .map(each -> each.branch().name())
-                .distinct()
                 .toList();
     }
 

@@ -78,6 +78,8 @@ final class ReviewViews {
             Optional<String> objection,
             Graph graph,
             MergeRequest merge) {
+        List<String> others =
+                effect.isRefused() ? List.of() : ForeignCommits.branches(graph, merge);
         return new Review.Effect(
                 effect.from().toString(),
                 effect.into().toString(),
@@ -97,11 +99,8 @@ final class ReviewViews {
                                         ValueTexts.visible(step.step().effect())))
                         .toList(),
                 effect.brokenQueries(),
-                effect.isRefused()
-                        ? List.of()
-                        : ForeignCommits.branches(graph, merge).stream()
-                                .limit(BRANCHES_MAX)
-                                .toList(),
+                others.stream().limit(BRANCHES_MAX).toList(),
+                others.size(),
                 effect.isRefused()
                         ? Optional.empty()
                         : ForeignCommits.obstacle(graph, merge, true));

@@ -14,7 +14,7 @@ import java.util.Optional;
  *     one; empty for main
  * @param isReparented whether the branch from which it was created is deleted. Its creator has then
  *     not chosen its parent, so no right may follow from that.
- * @param fork the newest commit that it inherits from its parent
+ * @param fork the timestamp up to which it inherits the commits of its parent
  * @param created the commit that created it, whose time is the time of creation
  * @param actor who created it
  * @param schemaVersion the version of the schema that its rows follow

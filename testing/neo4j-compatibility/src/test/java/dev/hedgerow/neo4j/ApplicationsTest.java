@@ -107,7 +107,8 @@ final class ApplicationsTest {
     void javaScriptOfTheGuideOpensAReviewWithOnlyItsDriver()
             throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
-        String guide = Files.readString(Repository.file("docs/how-to/versions/versions-in-cypher.md"));
+        String guide =
+                Files.readString(Repository.file("docs/how-to/versions/versions-in-cypher.md"));
         String script = guide.substring(guide.indexOf("```js") + 5, guide.lastIndexOf("```"));
         String token =
                 node.command(

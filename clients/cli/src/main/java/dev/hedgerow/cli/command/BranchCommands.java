@@ -66,11 +66,14 @@ public final class BranchCommands {
     @Command(name = "list", description = "List the branches of a graph and their heads")
     int list(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Option(names = "--tree", description = "Show each branch below its parent")
+            @Option(
+                            names = "--tree",
+                            description =
+                                    "Show each branch below its parent; with GRAPH@BRANCH, only those below that one")
                     boolean asTree) {
         if (asTree) {
             return session.answer(
-                    calls(graphAddress).branchTree(GraphAddress.MAIN),
+                    calls(graphAddress).branchTree(graphAddress.branch()),
                     tree -> session.table(treeTable(tree.branches()), ""));
         }
         List<History.Branch> all = calls(graphAddress).branches();
@@ -187,7 +190,7 @@ public final class BranchCommands {
         if (withForks) {
             return deleteTree(calls(graphAddress), name, yes);
         }
-        if (!yes && !Confirmation.given(session, name, "its commits")) {
+        if (!yes && !Confirmation.given(session, name, "the commits that no fork has")) {
             return 1;
         }
         return session.answer(

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
         name = "review",
         description = "Open, inspect and merge reviews (requests to merge a branch)")
 public final class ReviewCommands implements PlainCommand.Group {
+    private static final int BRANCHES_SHOWN = 10;
 
     /** The places of violations that prevent even a preview. */
     private static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
@@ -200,7 +201,12 @@ public final class ReviewCommands implements PlainCommand.Group {
     }
 
     private void printChecks(Review.Effect effect) {
-        list("The merge brings commits of the branches: ", effect.otherBranches());
+        var others =
+                new ArrayList<>(effect.otherBranches().stream().limit(BRANCHES_SHOWN).toList());
+        if (effect.otherBranchCount() > others.size()) {
+            others.add("and %,d more".formatted(effect.otherBranchCount() - others.size()));
+        }
+        list("The merge brings commits of the branches: ", others);
         list("The merge changes the checks: ", effect.changedChecks());
         list(
                 "The result fails the checks: ",

@@ -418,7 +418,7 @@ public final class RowCommands {
                 diff,
                 d -> {
                     if (d.counts().isEmpty()) {
-                        session.print("There is no difference.");
+                        session.print("No row differs.");
                         return;
                     }
                     session.print(

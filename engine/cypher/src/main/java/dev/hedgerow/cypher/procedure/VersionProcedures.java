@@ -62,7 +62,7 @@ final class VersionProcedures {
                                 + ", "
                                 + CHANGE
                                 + ", merged: LIST, mergedTruncated: BOOLEAN",
-                        "The changes of a node, a relationship or an element id, newest first. For a merge, `merged` has up to 20 commits that made the change, and `mergedTruncated` says whether there are more.",
+                        "The changes of a node, a relationship or an element id, newest first. For a merge, `merged` has up to 20 commits that made the change, each with what it has `changed`, and `mergedTruncated` says whether there are more.",
                         VersionProcedures::history),
                 Procedure.reading(
                         "hedgerow.log() YIELD " + COMMIT,
@@ -150,7 +150,7 @@ final class VersionProcedures {
                 each -> {
                     var row = new ArrayList<>(cells(commit(each.commit()).toArray()));
                     row.addAll(change(call, each.change(), each.isComplete()));
-                    row.add(() -> each.merged().stream().map(commit -> map(call, commit)).toList());
+                    row.add(() -> each.merged().stream().map(merged -> map(call, merged)).toList());
                     row.add(each::isMergedTruncated);
                     return row;
                 });
@@ -183,10 +183,11 @@ final class VersionProcedures {
                 commit.message());
     }
 
-    private static MapValue map(Call call, GraphHistory.Commit commit) {
+    private static MapValue map(Call call, GraphHistory.Revision merged) {
         var map = new MapValue();
-        Iterator<Object> values = commit(commit).iterator();
+        Iterator<Object> values = commit(merged.commit()).iterator();
         COMMIT_KEYS.forEach(key -> map.put(key, values.next(), call.budget()));
+        map.put("changed", merged.isComplete() ? changed(merged.change()) : null, call.budget());
         return map;
     }
 
@@ -216,20 +217,21 @@ final class VersionProcedures {
                 () -> union(before.labels(), after.labels()).toList(),
                 () -> change.before().map(State::properties).orElse(null),
                 () -> change.after().map(State::properties).orElse(null),
-                () ->
-                        isComplete
-                                ? union(before.properties().keySet(), after.properties().keySet())
-                                        .filter(name ->
-                                                !Objects.equals(
-                                                        before.properties().get(name),
-                                                        after.properties().get(name)))
-                                        .toList()
-                                : null,
+                () -> isComplete ? changed(change) : null,
                 () -> isComplete ? without(after.labels(), before.labels()) : null,
                 () -> isComplete ? without(before.labels(), after.labels()) : null,
                 () -> change.ends().map(Ends::start).orElse(null),
                 () -> change.ends().map(Ends::end).orElse(null),
                 () -> isNode ? call.findNode(change.id()) : call.findRelationship(change.id()));
+    }
+
+    /** The names of the properties that differ. */
+    private static List<String> changed(GraphHistory.Change change) {
+        var before = change.before().map(State::properties).orElse(Map.of());
+        var after = change.after().map(State::properties).orElse(Map.of());
+        return union(before.keySet(), after.keySet())
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .toList();
     }
 
     private static Stream<String> union(Set<String> some, Set<String> others) {

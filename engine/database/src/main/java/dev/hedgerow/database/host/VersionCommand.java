@@ -84,10 +84,10 @@ final class VersionCommand {
                 lifetime,
                 existing ->
                         existing.actor().equals(actor)
-                                && graph.head(name).equals(existing.fork())
+                                && !graph.head(name).isAfter(existing.fork())
                                 && ((from instanceof ViewAddress.Head(String parent)
                                                 && existing.parent().equals(Optional.of(parent)))
-                                        || commit(from).equals(existing.fork())));
+                                        || commit(from).equals(graph.head(name))));
         return Map.of("name", name, "head", graph.head(name).toString(), "created", isNew);
     }
 

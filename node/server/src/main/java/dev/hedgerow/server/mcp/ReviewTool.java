@@ -167,6 +167,7 @@ final class ReviewTool {
                             "schema",
                             "brokenQueries",
                             "otherBranches",
+                            "otherBranchCount",
                             "foreignCommits");
             told.values().removeIf(List.of(0, List.of(), Map.of())::contains);
             shown.put("effect", told);

@@ -4377,7 +4377,7 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its decisions."
       type: object
-      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries, otherBranches]
+      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries, otherBranches, otherBranchCount]
       properties:
         fromCommit: {type: string, description: "The newest merged commit of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
@@ -4392,6 +4392,7 @@ components:
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
         otherBranches: {type: array, items: {type: string}, description: "The first 100 branches besides `from`, live or deleted, whose commits the merge brings"}
+        otherBranchCount: {type: integer, description: "The number of all such branches"}
         foreignCommits: {type: string, description: "Why commits of another owner block the merge, unless an administrator gives a reason"}
     ReviewPage:
       description: "A page of reviews, newest first. `next` is the position of the next page."

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -224,6 +225,54 @@ final class TreesTest {
                         () -> ok(server.delete(towns + "/branches/a"))));
 
         ok(server.get(towns + "/nodes/Town/late?at=b"));
+    }
+
+    @Test
+    void forkPointIsACommitAndARepeatedCreationFindsItsBranch() {
+        line(admin, "main", "a");
+        String head = ok(server.get(path("a"))).text("commit");
+        write(admin, "main");
+        String create = "CALL hedgerow.branch.create('b', {from: 'a'}) YIELD created";
+        ok(server.cypher(admin, name, "main", create));
+
+        assertThat(
+                        ok(server.cypher(admin, name, "main", create))
+                                .json()
+                                .at("/rows/0/0")
+                                .asBoolean())
+                .isFalse();
+        write(admin, "b");
+        assertThat(ok(server.get(path("b"))).text("forkedAt")).isEqualTo(head);
+    }
+
+    @Test
+    void historyOfAMergedLineSaysWhoChangedWhichProperty() {
+        write(admin, "main");
+        line(robin, "main", "agent/a");
+        ok(server.cypher(robin, name, "agent/a", "MATCH (n {on: 'main'}) SET n.score = 6"));
+        line(admin, "agent/a", "b");
+        ok(server.cypher(admin, name, "b", "MATCH (n {on: 'main'}) SET n.text = 'x'"));
+        ok(server.ask(robin, "DELETE", path("agent/a"), null));
+        ok(server.cypher(admin, name, "main", "CALL hedgerow.merge('b')"));
+
+        String authors =
+                "MATCH (n {on: 'main'}) CALL hedgerow.history(n) YIELD merged UNWIND merged AS m RETURN m.actor, m.changed";
+        assertThat(ok(server.cypher(admin, name, "main", authors)).json().get("rows"))
+                .hasToString("[[\"admin\",[\"text\"]],[\"robin\",[\"score\"]]]");
+    }
+
+    @Test
+    void reviewOfALongLineCountsAllBranchesThatItBrings() {
+        line(
+                admin,
+                IntStream.rangeClosed(0, 103)
+                        .mapToObj(i -> i == 0 ? "main" : "b" + i)
+                        .toArray(String[]::new));
+
+        JsonNode effect = ok(post(admin, "/reviews", Map.of("from", "b103"))).json().get("effect");
+
+        assertThat(effect.get("otherBranches")).hasSize(100);
+        assertThat(effect.get("otherBranchCount").asInt()).isEqualTo(102);
     }
 
     @Test

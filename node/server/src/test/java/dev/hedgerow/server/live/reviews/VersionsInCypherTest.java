@@ -57,7 +57,8 @@ final class VersionsInCypherTest {
     }
 
     private static String recipe(String name) throws IOException {
-        String guide = Files.readString(Repository.file("docs/how-to/versions/versions-in-cypher.md"));
+        String guide =
+                Files.readString(Repository.file("docs/how-to/versions/versions-in-cypher.md"));
         int start = guide.indexOf("// " + name + ":");
         return guide.substring(start, guide.indexOf("```", start));
     }
