@@ -37,6 +37,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** Shows, plans and applies the schemas of one graph or many. */
 public final class SchemaResource {
@@ -385,9 +387,14 @@ public final class SchemaResource {
                                 open.id(),
                                 change.branch(),
                                 change.text());
+        var sampled = new AtomicReference<SchemaMigrationResult.@Nullable Preview>();
         var result =
                 once.of(open.id())
-                        .execute(principal, key, act, tx -> begin(tx, principal, open, change));
+                        .execute(
+                                principal,
+                                key,
+                                act,
+                                tx -> begin(tx, principal, open, change, sampled));
         List<String> lines = result.text().lines().toList();
         return new Plan(
                 open.entry().name(),
@@ -405,10 +412,24 @@ public final class SchemaResource {
     /**
      * Returns the result for a repeated request: the operation, both versions, and a line for each
      * step.
+     *
+     * @param sampled the plan of an earlier attempt. Sampling rows again would make each attempt so
+     *     long that the short additions of other callers overtake it.
      */
-    private String begin(Transaction tx, Principal principal, Graph graph, Change change) {
+    private String begin(
+            Transaction tx,
+            Principal principal,
+            Graph graph,
+            Change change,
+            AtomicReference<SchemaMigrationResult.@Nullable Preview> sampled) {
         Schema requested = Schemas.parse(change.file(), change.text());
-        var preview = graph.planSchema(change.branch(), requested, SAMPLED_ROWS);
+        SchemaMigrationResult.Preview preview = sampled.get();
+        if (preview == null
+                || ApplySchema.addsOnly(preview)
+                || preview.version() != graph.schema(change.branch()).version()) {
+            preview = graph.planSchema(change.branch(), requested, SAMPLED_ROWS);
+            sampled.set(preview);
+        }
         Migration migration = migration(graph, change, preview);
         ApplySchema.requirePossible(graph.entry().name(), migration.details());
         String operation = "";

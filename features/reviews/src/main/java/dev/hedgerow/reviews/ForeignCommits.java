@@ -21,7 +21,8 @@ import java.util.function.Consumer;
  * <p>A target counts every commit that a merge brings as merged, also one that the source has
  * undone since. No difference shows such a commit, and the later merge of its own branch changes
  * nothing. So a merge is refused if it brings a commit that was made on a branch of another owner
- * than the source's, and that a live branch of another owner still contains.
+ * than the source's, and that a live branch of another owner still contains. It is also refused if
+ * a deleted branch of another owner can have undone the commits of a live one.
  *
  * <p>The check runs in the transaction of the merge, on the newest heads. These contain all that
  * the merge has read, so no commit that races with it gets past.
@@ -72,13 +73,13 @@ record ForeignCommits(Core core) {
 
     private static Optional<String> obstacle(Graph graph, MergeRequest merge, Branch suspect) {
         return graph.thirdBranches(merge, each -> !each.owner().equals(suspect.owner())).stream()
-                .filter(each -> each.holder().isPresent())
+                .filter(each -> each.holder().isPresent() || each.isCovered())
                 .findFirst()
                 .map(each -> advice(suspect, merge, each));
     }
 
     private static String advice(Branch suspect, MergeRequest merge, Branch.Third brought) {
-        String holder = brought.holder().orElseThrow();
+        String holder = brought.holder().orElse(brought.branch().name());
         return "%s brings commits of %s (by %s) that %s lacks. Merge %s into %s first, or cherry-pick the wanted commits onto a new branch"
                 .formatted(
                         suspect.name(),

@@ -41,8 +41,10 @@ public record Branch(
      * A branch, live or deleted, whose commits the merge of another one brings.
      *
      * @param holder a live branch that contains some of these commits; itself if it can be
+     * @param isCovered whether it is live, and a deleted branch of interest among the others
+     *     contains its commits, and so can have undone them
      */
-    public record Third(Branch branch, Optional<String> holder) {}
+    public record Third(Branch branch, Optional<String> holder, boolean isCovered) {}
 
     /** An ancestor, live or deleted, and the timestamp up to which a fork has its commits. */
     public record Inherited(Branch branch, CommitTimestamp upTo) {}

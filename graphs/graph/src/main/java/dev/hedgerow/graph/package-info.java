@@ -44,6 +44,7 @@
  * graph 'bc'                                 number of the next branch
  * graph 'bt', graph 'bt' actor               counter: named branches
  * graph 'bu' actor                           counter: detached branches
+ * graph 'bv' actor                           counter: protected merge bases
  * graph 'bn' branch                          name of a branch or tag, until it is dropped
  * graph 'bf' branch                          base of a branch that has been forked
  * graph 'bl' stamp                           branch of a commit that was not made on main
@@ -84,8 +85,10 @@
  *                                            merges, also through others; the commit of the merge;
  *                                            the number of the next branch at that time
  * graph branch 'f' branch                    name of a branch whose parent this one is
- * graph branch 'v' branch                    stamp of the state of that branch which this one holds
- * graph branch 'w' stamp holder              empty: the holder needs this state as a merge base
+ * graph branch 'v' branch [stamp end]        stamp, end: this one holds that state of that branch, for
+ *                                            the branches up to the number end; 0 for itself
+ * graph branch 'w' stamp                     who is charged for the protection of this state
+ * graph branch 'j' stamp holder end          empty: a hold on that state
  * graph branch 'r' other                     nothing: the other branch has rows that name this one
  * graph branch 's' branch                    empty: that branch is a fork of this one, or has merged it
  * </pre>

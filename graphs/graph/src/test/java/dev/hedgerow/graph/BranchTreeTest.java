@@ -160,6 +160,37 @@ final class BranchTreeTest {
     }
 
     @Test
+    void forksAddNoReadsToAMergeThatReplacesTheirBase() {
+        chain(1, 1);
+        var reads = new ArrayList<Integer>();
+        for (int forks : List.of(0, 1, 1_000)) {
+            IntStream.range(0, forks).forEach(i -> fork("idle" + forks + "-" + i, Branch.MAIN));
+            test.commitTo(at(1), test.person("ann", "age", forks + 1));
+            reads.add(test.store.accessesOf(() -> merge(at(1), Branch.MAIN)));
+        }
+
+        assertAtMostThreeTimes(reads.subList(2, 3), reads.subList(1, 2));
+    }
+
+    @Test
+    @LongTier
+    void mergeBasesOfOneOwnerHaveALimitThatDeletionsFree() {
+        chain(1, 100);
+        IntStream.rangeClosed(1, 101).forEach(i -> fork("into" + i, Branch.MAIN));
+        for (int i = 1; i <= 100; i++) {
+            for (int level = 1; level <= 100; level++) {
+                merge(at(level), "into" + i);
+            }
+        }
+
+        assertThatThrownBy(() -> merge(at(1), "into101"))
+                .hasMessageContaining("10,000 merge bases");
+        merge(at(1), Branch.MAIN);
+        graph.deleteBranch("into1");
+        merge(at(1), "into101");
+    }
+
+    @Test
     void mergeOfATipBringsExactlyTheDifferenceAndHistoryNamesTheWriter() {
         chain(1, 1);
         CommitTimestamp written = test.commitTo(at(1), test.person("ann", "age", 41)).commit();
@@ -348,7 +379,7 @@ final class BranchTreeTest {
         IntStream.rangeClosed(2, 10_001).forEach(step);
         assertThatThrownBy(() -> step.accept(10_002))
                 .hasMessageContaining("10,000 deleted branches");
-        graph.createBranch(CreateBranch.of("other", "bob"), quota);
+        graph.createBranch(CreateBranch.of("other", "ann"), quota);
 
         merge(at(10_001), Branch.MAIN);
         assertThat(
@@ -358,7 +389,8 @@ final class BranchTreeTest {
                 .isEqualTo(test.state(Branch.MAIN));
         graph.deleteBranch(at(10_001));
 
-        graph.createBranch(CreateBranch.of("again", "ann"), quota);
+        graph.createBranch(
+                CreateBranch.of("again", "ann").from(new ViewAddress.Head("other")), quota);
         assertThat(protections()).isEqualTo(2);
     }
 

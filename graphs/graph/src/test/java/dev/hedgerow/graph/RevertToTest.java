@@ -115,7 +115,8 @@ class RevertToTest {
         try (Store.Snapshot then = test.store.snapshot(commit)) {
             for (Entry entry : then.stream(new BranchKeys(test.graph.id(), 0).all())) {
                 Tuple key = GraphKeys.inBranch(entry.key());
-                boolean history = List.of("h", "l", "k", "m", "v", "w").contains(key.string(0));
+                boolean history =
+                        List.of("h", "l", "k", "m", "j", "v", "w").contains(key.string(0));
                 boolean zero =
                         key.string(0).equals("c") && Arrays.equals(entry.value(), new byte[8]);
                 if (!history && !zero && Layer.isRow(entry)) {

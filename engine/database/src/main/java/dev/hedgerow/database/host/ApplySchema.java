@@ -3,6 +3,7 @@ package dev.hedgerow.database.host;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -54,6 +55,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
      * @param planned the steps that were not additive when it was requested. Another change can
      *     come first, and this one must not undo that unasked.
      * @param allowDataLoss whether what it drops is erased from all history
+     * @param created the commit that has created the branch; null for any branch of that name
      */
     public record Request(
             String graph,
@@ -61,7 +63,18 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
             String schema,
             int ifVersion,
             List<String> planned,
-            boolean allowDataLoss) {}
+            boolean allowDataLoss,
+            @Nullable CommitTimestamp created) {
+        public Request(
+                String graph,
+                String branch,
+                String schema,
+                int ifVersion,
+                List<String> planned,
+                boolean allowDataLoss) {
+            this(graph, branch, schema, ifVersion, planned, allowDataLoss, null);
+        }
+    }
 
     /**
      * The result, for messages.
@@ -107,16 +120,23 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
     public OperationId start(
             Transaction tx,
             Graph graph,
-            Request request,
+            Request asked,
             Schema requested,
             SchemaMigrationResult.Preview plan,
             Origin origin) {
+        var request =
+                new Request(
+                        asked.graph(),
+                        asked.branch(),
+                        asked.schema(),
+                        asked.ifVersion(),
+                        asked.planned(),
+                        asked.allowDataLoss(),
+                        graph.branch(asked.branch()).created());
         boolean isOneCommit =
                 !request.allowDataLoss()
                         && (request.ifVersion() == 0 || request.ifVersion() == plan.version())
-                        && plan.steps().stream()
-                                .map(SchemaMigrationResult.Assessment::step)
-                                .allMatch(SchemaStep::isNewPart)
+                        && addsOnly(plan)
                         && unfinished
                                 .find(tx, this, request.graph(), request.branch(), plan.version())
                                 .isEmpty();
@@ -139,6 +159,27 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                     return new AppliedSchema(
                             request.branch(), changed.version(), changed.steps(), 0, null);
                 });
+    }
+
+    /** Whether a plan only adds types and properties. */
+    public static boolean addsOnly(SchemaMigrationResult.Preview plan) {
+        return plan.steps().stream()
+                .map(SchemaMigrationResult.Assessment::step)
+                .allMatch(SchemaStep::isNewPart);
+    }
+
+    /** A request that has waited has no right to a later branch of the same name. */
+    static void requireSameBranch(
+            Transaction tx, Graph graph, String branch, @Nullable CommitTimestamp created) {
+        if (created != null
+                && graph.findBranch(tx, branch)
+                        .filter(now -> now.created().equals(created))
+                        .isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.BRANCH_NOT_FOUND,
+                    "The branch '%s' was deleted while the command waited; nothing was changed"
+                            .formatted(branch));
+        }
     }
 
     @Override
@@ -214,6 +255,7 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
                 UnfinishedChange.CHANGE,
                 SchemaMigrationResult.class,
                 tx -> {
+                    requireSameBranch(tx, graph, request.branch(), request.created());
                     refuseUnplanned(graph, request, requested);
                     SchemaMigrationResult changed =
                             request.allowDataLoss()

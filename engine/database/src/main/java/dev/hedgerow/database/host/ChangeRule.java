@@ -142,14 +142,8 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                         tx -> {
                             // a merge can change the schema meanwhile: the read of the branch makes
                             // that a conflict
-                            if (graph.findBranch(tx, request.branch())
-                                    .filter(branch -> branch.created().equals(request.created()))
-                                    .isEmpty()) {
-                                throw HedgerowException.of(
-                                        Failure.BRANCH_NOT_FOUND,
-                                        "The branch '%s' was deleted while the command waited; nothing was changed"
-                                                .formatted(request.branch()));
-                            }
+                            ApplySchema.requireSameBranch(
+                                    tx, graph, request.branch(), request.created());
                             Schema current = graph.schema(request.branch());
                             return graph.changeSchema(
                                     tx,

@@ -333,6 +333,20 @@ class ApplySchemaTest {
     }
 
     @Test
+    void waitingChangeDoesNotReachALaterBranchOfTheSameName() {
+        try (var site = new Site(3)) {
+            site.graph.createBranch(CreateBranch.of("task", "mallory"));
+            Operation waiting = site.start("task", NARROW.replace("I32?", "I32? @index"));
+            site.graph.deleteBranch("task");
+            site.graph.createBranch(CreateBranch.of("task", "ann"));
+
+            site.live(waiting.id(), Integer.MAX_VALUE, false);
+
+            assertThat(site.graph.schema("task")).isEqualTo(site.graph.schema(Branch.MAIN));
+        }
+    }
+
+    @Test
     void additionLeavesTheRestOfACancelledChangeToAWorker() {
         try (var site = new Site(3)) {
             site.live(site.begin(NARROW.replace("I32?", "I32? @index")), Integer.MAX_VALUE, false);

@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +43,16 @@ public final class StagedDump extends StagedGraph {
     /** A dump from a machine whose clock is ahead by so much is loaded after a wait. */
     private static final Duration AHEAD_MAX = Duration.ofSeconds(10);
 
-    private static final int SCHEMAS_MAX = 100_000;
+    /** The versions of one type that are kept to check rows. */
+    private static final int TYPE_VERSIONS_MAX = 100_000;
+
+    /** Beyond so many, a version that only adds properties to the last one is not kept. */
+    private static final int ADDITIVE_VERSIONS_MAX = 1_000;
 
     private final List<DumpPart> attachments;
     private final CommitTimestamp upTo;
     private final Map<Key, CommitTimestamp> protections = new TreeMap<>();
-    private final TreeSet<Integer> schemas = new TreeSet<>();
+    private int newestSchema;
 
     /** The codecs of each type in its versions, the newest first. */
     private final Map<Integer, List<RowMapper>> types = new HashMap<>();
@@ -214,9 +217,10 @@ public final class StagedDump extends StagedGraph {
             case "v" -> {
                 var rows = new RowMapper(Schemas.decode(entry.tuple()));
                 require(
-                        rows.schema().version() == key.number(2) && schemas.size() < SCHEMAS_MAX,
+                        rows.schema().version() == key.number(2)
+                                && key.number(2) <= newestSchema + 1,
                         "a schema with a wrong number");
-                schemas.add(rows.schema().version());
+                newestSchema = rows.schema().version();
                 rows.stored().forEach(type -> addType(type.type(), rows));
             }
             case "hk" -> {
@@ -239,10 +243,27 @@ public final class StagedDump extends StagedGraph {
 
     private void addType(EntityType type, RowMapper rows) {
         List<RowMapper> known = types.computeIfAbsent(type.number(), _ -> new ArrayList<>());
-        if (known.isEmpty()
-                || !known.getFirst().schema().find(type.number()).equals(Optional.of(type))) {
+        EntityType last =
+                known.isEmpty()
+                        ? null
+                        : known.getFirst().schema().find(type.number()).orElseThrow();
+        if (last == null
+                || !(known.size() < ADDITIVE_VERSIONS_MAX
+                        ? last.equals(type)
+                        : readsRowsOf(last, type))) {
+            require(known.size() < TYPE_VERSIONS_MAX, "too many versions of a type");
             known.addFirst(rows);
         }
+    }
+
+    /** A reader skips the properties that it does not know. */
+    private static boolean readsRowsOf(EntityType reader, EntityType writer) {
+        return reader.properties().stream()
+                .allMatch(each ->
+                        writer.shape()
+                                .find(each.number())
+                                .map(each::equals)
+                                .orElse(!each.isRequired() || each.filler().isPresent()));
     }
 
     private void checkBranch(Entry entry) {
@@ -253,7 +274,8 @@ public final class StagedDump extends StagedGraph {
                 Commit commit = CommitCodec.decode("", entry);
                 require(
                         commit.id().equals(entry.stamp())
-                                && schemas.contains(commit.schemaVersion()),
+                                && commit.schemaVersion() > 0
+                                && commit.schemaVersion() <= newestSchema,
                         "a commit with a wrong id or schema");
             }
             case "h" -> past(entry.tuple().stamp(0));

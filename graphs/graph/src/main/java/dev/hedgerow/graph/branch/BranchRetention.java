@@ -7,12 +7,8 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RetainedBranches;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
@@ -39,9 +35,7 @@ import java.util.TreeSet;
  * only successor is a private branch of another owner, so that a merge can tell whose commits it
  * brings. {@link DroppedBranches} frees the space.
  *
- * <p>A merge base is protected once, for as long as any branch <em>holds</em> it, so that merging a
- * chain level by level needs one protection for each level. A fork of a head shares the merge bases
- * of its ancestors, and holds one itself only when the ancestor moves on (copy-on-write).
+ * <p>{@link HeldBases} protects the merge bases.
  */
 public final class BranchRetention {
     /**
@@ -75,50 +69,10 @@ public final class BranchRetention {
         }
     }
 
-    private static void addReferrer(Transaction tx, GraphId graph, long of, long referrer) {
+    static void addReferrer(Transaction tx, GraphId graph, long of, long referrer) {
         if (of != BranchRecord.MAIN && referrer != BranchRecord.MAIN) {
             tx.put(new BranchKeys(graph, of).referrer(referrer), Tuple.of());
         }
-    }
-
-    /** Protects the state of a merged branch that the next merge can need as its base. */
-    public static void keepMerged(
-            Transaction tx, GraphId graph, BranchKeys into, long from, CommitTimestamp seen) {
-        // a concurrent drop of the branch would miss this protection
-        tx.addReadConflict(GraphKeys.deletedBranch(graph, from));
-        addReferrer(tx, graph, from, into.branch());
-        endHold(tx, graph, into, from);
-        try {
-            Key base = new BranchKeys(graph, from).mergeBase(seen);
-            if (!isHeld(tx, base)) {
-                tx.protect(base, GraphKeys.all(graph), seen);
-            }
-            tx.put(base.with(Tuple.of(into.branch())), Tuple.of());
-            tx.put(into.hold(from), Tuple.of(seen));
-        } catch (HedgerowException e) {
-            // a fork from the past can inherit a base that is gone; only a merge that needs it
-            // fails
-            if (e.failure() != Failure.HISTORY_GONE) {
-                throw e;
-            }
-        }
-    }
-
-    /** Ends a branch's hold on a state of another one, and with the last hold its protection. */
-    static void endHold(Transaction tx, GraphId graph, BranchKeys holder, long from) {
-        tx.get(holder.hold(from))
-                .ifPresent(hold -> {
-                    Key base = new BranchKeys(graph, from).mergeBase(hold.tuple().stamp(0));
-                    tx.delete(hold.key());
-                    tx.delete(base.with(Tuple.of(holder.branch())));
-                    if (!isHeld(tx, base)) {
-                        tx.unprotect(base);
-                    }
-                });
-    }
-
-    private static boolean isHeld(Transaction tx, Key base) {
-        return !tx.scan(KeyRange.below(base), 1, Reader.Direction.ASCENDING).isEmpty();
     }
 
     /** Retains a branch that has lost its name. */
@@ -142,7 +96,7 @@ public final class BranchRetention {
                 continue;
             }
             List<BranchRecord> successors =
-                    RetainedBranches.successors(tx, graph, number, 0)
+                    RetainedBranches.successors(tx, graph, number)
                             .flatMap(each -> RetainedBranches.find(tx, graph, each).stream())
                             .limit(2)
                             .toList();
@@ -192,7 +146,7 @@ public final class BranchRetention {
         var open = new ArrayDeque<>(List.of(first.number()));
         while (!open.isEmpty()) {
             Iterator<Long> successors =
-                    RetainedBranches.successors(tx, graph, open.pop(), 0).iterator();
+                    RetainedBranches.successors(tx, graph, open.pop()).iterator();
             while (successors.hasNext()) {
                 long number = successors.next();
                 if (!found.containsKey(number)) {
@@ -209,7 +163,7 @@ public final class BranchRetention {
     }
 
     /**
-     * Removes a branch from the commit DAG. Its own holds end with its purge.
+     * Removes a branch from the commit DAG. Its holds and its protected states end with its purge.
      *
      * @param predecessors gets those of the branch
      * @return the number of branches that it has visited
@@ -242,7 +196,7 @@ public final class BranchRetention {
                 predecessors.add(other);
             }
         }
-        tx.unprotect(own.all());
+        tx.unprotect(own.keptFork());
         tx.delete(GraphKeys.detachedBranch(graph, number));
         tx.delete(GraphKeys.retainedBranch(graph, number));
 

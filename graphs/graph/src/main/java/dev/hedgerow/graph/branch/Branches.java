@@ -89,7 +89,7 @@ public final class Branches {
                         .transact(
                                 options,
                                 tx -> {
-                                    admit(tx, Actors.person(request.actor()), quota);
+                                    admit(tx, request, quota);
                                     return create(tx, request);
                                 });
         return switch (outcome) {
@@ -102,7 +102,8 @@ public final class Branches {
      * Counts a new branch against its quotas. New branches are serialized by their numbers, and
      * deletions only lower the counters, so these reads need no conflict.
      */
-    private void admit(Transaction tx, String actor, Branch.Quota quota) {
+    private void admit(Transaction tx, CreateBranch request, Branch.Quota quota) {
+        String actor = Actors.person(request.actor());
         long all = counter(tx, GraphKeys.namedCount(graphContext.id()));
         long own = counter(tx, GraphKeys.namedCount(graphContext.id(), actor));
         if (all >= quota.graph()) {
@@ -118,10 +119,12 @@ public final class Branches {
                             .formatted(actor, own));
         }
         long detached = counter(tx, GraphKeys.detachedCount(graphContext.id(), actor));
-        if (detached >= Math.max(DETACHED_MAX, (long) DETACHED_FACTOR * quota.actor())) {
+        // The forks of others can retain them, and must not lock their owner out.
+        if (!request.from().equals(ViewAddress.MAIN)
+                && detached >= Math.max(DETACHED_MAX, (long) DETACHED_FACTOR * quota.actor())) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%s has %,d deleted branches that forks or merges still need, which is the limit: merge the newest fork of a long chain into main, delete it, and fork main again. Or raise token-branches"
+                    "%s has %,d deleted branches that forks or merges still need, and so can fork only main: merge the tip of a long line and delete it, have the forks of others deleted, or raise token-branches"
                             .formatted(actor, detached));
         }
         count(tx, actor, 1);

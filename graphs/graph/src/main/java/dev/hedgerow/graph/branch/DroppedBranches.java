@@ -4,7 +4,6 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphKeys;
-import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -59,7 +58,9 @@ public final class DroppedBranches {
             store.catchUp();
             var batch = new HashMap<Key, CommitTimestamp>();
             for (Entry dropped : queue) {
-                endHolds(store, graph, new BranchKeys(graph, number(dropped)));
+                while (store.transact(tx -> new HeldBases(tx, graph).purge(number(dropped)))) {
+                    // A branch can have merged thousands of others.
+                }
                 discard(store, graph, number(dropped), keptUpTo(dropped), batch);
                 queueHeld(store, graph, number(dropped), keptUpTo(dropped));
             }
@@ -69,18 +70,6 @@ public final class DroppedBranches {
                 done.forEach(dropped -> dequeue(tx, graph, dropped));
                 return graph;
             });
-        }
-    }
-
-    private static void endHolds(Store store, GraphId graph, BranchKeys holder) {
-        for (int ended = BATCH; ended == BATCH; ) {
-            ended =
-                    store.transact(tx -> {
-                        List<Long> held =
-                                RetainedBranches.numbers(tx, holder.holds()).limit(BATCH).toList();
-                        held.forEach(from -> BranchRetention.endHold(tx, graph, holder, from));
-                        return held.size();
-                    });
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.branch.BranchRetention;
+import dev.hedgerow.graph.branch.HeldBases;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.load.JoinedRow;
@@ -18,6 +19,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
@@ -33,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -57,7 +58,6 @@ public final class MergeBase {
     private static final int AUTHORS_MAX = 1_000;
 
     private final Reader now;
-    private final GraphContext context;
     private final GraphId graph;
     private final VersionVector ours;
     private final VersionVector theirs;
@@ -74,7 +74,6 @@ public final class MergeBase {
             BranchOverlay into,
             BranchOverlay merged) {
         this.now = now;
-        this.context = context;
         this.graph = context.id();
         this.target = into;
         this.merged = merged;
@@ -317,68 +316,39 @@ public final class MergeBase {
     }
 
     /** Records that the target branch contains all commits of the merged one. */
-    void recordMerge(Transaction tx, BranchKeys into) {
+    void recordMerge(Transaction tx, BranchRecord branch) {
+        BranchKeys into = target.space();
         BranchRetention.addSuccessor(tx, graph, merged.space().branch(), into.branch());
         var retained = new TreeMap<>(beyond(ours));
         retained.keySet()
-                .removeIf(branch ->
-                        branch == into.branch()
-                                || RetainedBranches.find(tx.snapshot(), graph, branch).isEmpty());
+                .removeIf(each ->
+                        each == into.branch()
+                                || RetainedBranches.find(tx.snapshot(), graph, each).isEmpty());
         if (retained.size() > BROUGHT_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "The merge brings the commits of %,d branches, and %,d are allowed: tag an earlier commit of '%s', and merge that tag first"
                             .formatted(retained.size(), BROUGHT_MAX, merged.lineage().name()));
         }
-        handOver(
-                tx,
-                into,
-                retained.keySet().stream()
-                        .filter(branch -> ours.of(branch).isAfter(CommitTimestamp.ZERO))
-                        .toList());
+        var bases = new HeldBases(tx, graph);
+        bases.requireRoom(branch);
         long nextFork = GraphKeys.branchCount(tx.snapshot(), graph);
-        retained.forEach((branch, seen) -> {
+        retained.forEach((from, seen) -> {
+            tx.get(Key.of(GraphKeys.GRAPH, into.merged(from)))
+                    .map(Entry::tuple)
+                    .ifPresent(last -> {
+                        // a concurrent fork reads and writes this key
+                        tx.addReadConflict(GraphKeys.branchCount(graph));
+                        tx.addWriteConflict(GraphKeys.branchCount(graph));
+                        bases.share(
+                                new HeldBases.Base(from, last.stamp(0)), last.number(2), nextFork);
+                    });
             tx.putVersionstamped(
                     GraphKeys.GRAPH,
-                    into.merged(branch),
+                    into.merged(from),
                     Tuple.of(seen, Tuple.COMMIT_STAMP, nextFork));
-            BranchRetention.keepMerged(tx, graph, into, branch, seen);
+            bases.merged(branch, new HeldBases.Base(from, seen));
         });
-    }
-
-    /**
-     * Protects for the forks of a branch the merge bases that it is about to replace. Only those
-     * that were created since the replaced merge can have them, and they pass them on to their own
-     * forks in the same way.
-     */
-    private void handOver(Transaction tx, BranchKeys of, List<Long> replaced) {
-        if (replaced.isEmpty()) {
-            return;
-        }
-        // a concurrent fork reads and writes this key
-        tx.addReadConflict(GraphKeys.branchCount(graph));
-        tx.addWriteConflict(GraphKeys.branchCount(graph));
-        // The base at an ancestor's fork point needs no protection of its own.
-        OptionalLong firstFork =
-                replaced.stream()
-                        .flatMap(branch -> target.lastMerge(branch).stream())
-                        .mapToLong(merge -> merge.tuple().number(2))
-                        .min();
-        if (firstFork.isEmpty()) {
-            return;
-        }
-        for (BranchRecord fork :
-                RetainedBranches.forks(tx.snapshot(), graph, of.branch(), firstFork.getAsLong())) {
-            var known = VersionVector.of(BranchOverlay.snapshot(context, fork, tx));
-            var space = new BranchKeys(graph, fork.number());
-            for (long branch : replaced) {
-                if (known.of(branch).equals(ours.of(branch))) {
-                    // a concurrent drop of the fork would miss this protection
-                    tx.addReadConflict(GraphKeys.retainedBranch(graph, fork.number()));
-                    BranchRetention.keepMerged(tx, graph, space, branch, ours.of(branch));
-                }
-            }
-        }
     }
 
     /**
@@ -388,11 +358,12 @@ public final class MergeBase {
      */
     public static void inherit(
             Transaction tx, GraphId graph, BranchRecord fresh, BranchOverlay state) {
-        var space = new BranchKeys(graph, fresh.number());
+        var bases = new HeldBases(tx, graph);
         VersionVector.merged(state.scan(BranchKeys::merges))
                 .forEach((branch, seen) -> {
                     if (RetainedBranches.find(tx.snapshot(), graph, branch).isPresent()) {
-                        BranchRetention.keepMerged(tx, graph, space, branch, seen);
+                        bases.requireRoom(fresh);
+                        bases.inherited(fresh, new HeldBases.Base(branch, seen));
                     }
                 });
     }

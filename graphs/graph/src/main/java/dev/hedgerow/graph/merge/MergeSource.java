@@ -189,7 +189,7 @@ sealed interface MergeSource {
 
         @Override
         public CommitCodec.Head record(Transaction tx, BranchRecord into, boolean keepsRows) {
-            base.recordMerge(tx, target.ours().space());
+            base.recordMerge(tx, into);
             schema.write(tx, context, into);
             return MergeCommit.head(request, base, theirs.head(), schema, keepsRows);
         }

@@ -17,6 +17,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +67,19 @@ public final class MissingCommits {
             tips.remove(theirs.branch().number());
 
             var found = new ArrayList<Branch.Third>();
+            var covered = new HashSet<Long>();
+            // A newer branch often contains the older ones, which then need no look of their own.
+            for (long number : new TreeSet<>(tips.keySet()).descendingSet()) {
+                BranchRecord third = RetainedBranches.find(now, graph, number).orElse(null);
+                if (third != null
+                        && !covered.contains(number)
+                        && isOfInterest.test(third.branch())
+                        && isDeleted(now, graph, number)) {
+                    try (var state = BranchSnapshot.open(graphContext, third, now.stamp())) {
+                        covered.addAll(VersionVector.of(state.layers()).beyond(known).keySet());
+                    }
+                }
+            }
             tips.forEach((number, tip) -> {
                 KeyRange log = between(new BranchKeys(graph, number), known.of(number), tip);
                 // A branch that contains any of these commits contains the first.
@@ -80,11 +94,18 @@ public final class MissingCommits {
                                                             now,
                                                             third,
                                                             first.stamp(),
-                                                            isOfInterest))));
+                                                            isOfInterest),
+                                                    number != BranchRecord.MAIN
+                                                            && covered.contains(number)
+                                                            && !isDeleted(now, graph, number))));
                 }
             });
             return found;
         }
+    }
+
+    private static boolean isDeleted(Reader now, GraphId graph, long number) {
+        return RetainedBranches.detached(now, graph, number).isPresent();
     }
 
     private static ViewAddress source(MergeRequest merge) {
@@ -138,7 +159,7 @@ public final class MissingCommits {
                     }
                 }
             }
-            RetainedBranches.successors(now, graph, next.number(), 0)
+            RetainedBranches.successors(now, graph, next.number())
                     .filter(seen::add)
                     .forEach(each -> RetainedBranches.find(now, graph, each).ifPresent(open::add));
         }

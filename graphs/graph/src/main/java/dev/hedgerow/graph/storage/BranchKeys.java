@@ -187,9 +187,18 @@ public final class BranchKeys {
         return prefix.with(Tuple.of("f"));
     }
 
-    /** The name of the protection of a state that is a merge base. Its holders follow in keys. */
+    /** The name of the protection of a state that is a merge base, and the row of its payer. */
     public Key mergeBase(CommitTimestamp seen) {
         return prefix.with(Tuple.of("w", seen));
+    }
+
+    public KeyRange mergeBases() {
+        return range("w");
+    }
+
+    /** The prefix of the holders of that state. */
+    public Key holders(CommitTimestamp seen) {
+        return prefix.with(Tuple.of("j", seen));
     }
 
     /** The state of another branch that this one holds as a merge base. */

@@ -106,6 +106,11 @@ public final class GraphKeys {
         return GRAPH.key(graph.value(), "bu", actor);
     }
 
+    /** The counter of the merge bases that are charged to an actor. */
+    public static Key baseCount(GraphId graph, String actor) {
+        return GRAPH.key(graph.value(), "bv", actor);
+    }
+
     /** The name of a branch or tag that has not been dropped. */
     public static Key retainedBranch(GraphId graph, long branch) {
         return GRAPH.key(graph.value(), "bn", branch);

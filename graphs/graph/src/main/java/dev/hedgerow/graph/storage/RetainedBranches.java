@@ -38,17 +38,26 @@ public final class RetainedBranches {
     /**
      * The numbers of the forks of a branch, and of those that have merged it. Main has no record of
      * its successors, so all branches stand for them.
-     *
-     * @param from the smallest number of interest
      */
-    public static Stream<Long> successors(Reader reader, GraphId graph, long number, long from) {
-        var space = new BranchKeys(graph, number);
-        KeyRange range =
+    public static Stream<Long> successors(Reader reader, GraphId graph, long number) {
+        return numbers(
+                reader,
                 number == BranchRecord.MAIN
                         ? GraphKeys.retainedBranches(graph)
-                                .startingAt(GraphKeys.retainedBranch(graph, from))
-                        : space.successors().startingAt(space.successor(from));
-        return numbers(reader, range);
+                        : new BranchKeys(graph, number).successors());
+    }
+
+    /** The smallest number of a retained branch or tag from {@code from} on, before {@code end}. */
+    public static Optional<Long> first(Reader reader, GraphId graph, long from, long end) {
+        var range =
+                new KeyRange(
+                        GraphKeys.retainedBranch(graph, from),
+                        GraphKeys.retainedBranch(graph, end));
+        return from >= end
+                ? Optional.empty()
+                : reader.scan(range, 1, Reader.Direction.ASCENDING).stream()
+                        .findFirst()
+                        .map(entry -> entry.key().tuple().number(2));
     }
 
     /** The numbers with which the keys of a range end, read on demand. */
@@ -56,14 +65,6 @@ public final class RetainedBranches {
         return StreamSupport.stream(reader.stream(range).spliterator(), false)
                 .map(entry -> entry.key().tuple())
                 .map(key -> key.number(key.size() - 1));
-    }
-
-    /** The retained branches and tags whose base is this branch, from a number on. */
-    public static List<BranchRecord> forks(Reader reader, GraphId graph, long number, long from) {
-        return successors(reader, graph, number, from)
-                .flatMap(each -> find(reader, graph, each).stream())
-                .filter(each -> each.isForkOf(number))
-                .toList();
     }
 
     /** Whether the branch of a segment still has its name. */
@@ -81,7 +82,9 @@ public final class RetainedBranches {
             if (detached(now, graph, next).isEmpty()) {
                 return true;
             }
-            forks(now, graph, next, 0).stream()
+            successors(now, graph, next)
+                    .flatMap(each -> find(now, graph, each).stream())
+                    .filter(each -> each.isForkOf(next))
                     .filter(each -> !commit.isAfter(each.fork().orElseThrow().base().upTo()))
                     .forEach(each -> open.add(each.number()));
         }

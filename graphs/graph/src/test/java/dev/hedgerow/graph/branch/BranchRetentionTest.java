@@ -135,10 +135,13 @@ final class BranchRetentionTest {
         CommitTimestamp base = age("dev", "ann", 1);
         assertThat(graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
+        graph.createBranch(CreateBranch.of("older", "ann"));
         graph.createBranch(CreateBranch.of("fork", "ann"));
         age("dev", "ann", 2);
         assertThat(graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
                 .isInstanceOf(MergeOutcome.Merged.class);
+        // it has held the base for both
+        graph.deleteBranch("older");
         store.collect();
 
         assertThat(graph.merge(MergeRequest.of("dev", "fork", "ann")))

@@ -276,6 +276,21 @@ final class TreesTest {
     }
 
     @Test
+    void deletingAForkThatUndoesPendingWorkLiftsNoGuard() {
+        line(robin, "main", "agent/work");
+        line(wren, "agent/work", "agent/x");
+        ok(server.cypher(wren, name, "agent/x", "MATCH (n {on: 'agent/work'}) DELETE n"));
+        line(robin, "agent/x", "agent/z");
+        ok(server.ask(wren, "DELETE", path("agent/x"), null));
+
+        Answer merge = server.cypher(admin, name, "main", "CALL hedgerow.merge('agent/z')");
+
+        assertThat(merge.body()).contains("Merge agent/work into main first");
+        ok(server.cypher(admin, name, "main", "CALL hedgerow.merge('agent/work')"));
+        ok(server.cypher(admin, name, "main", "CALL hedgerow.merge('agent/z')"));
+    }
+
+    @Test
     void cypherDropsABranchWithForks() {
         line(admin, "main", "a", "b");
 
