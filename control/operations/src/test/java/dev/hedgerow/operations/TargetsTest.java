@@ -46,6 +46,23 @@ class TargetsTest {
     }
 
     @Test
+    void newOperationsOnASharedTargetDoNotKeepAnEarlierOneFromEnding() {
+        Fixture.play(fixture -> {
+            OperationId first = fixture.enqueue(QUICK, "schema", "~graph");
+            OperationId second = fixture.enqueue(QUICK, "schema", "~graph");
+            var attempts = new int[1];
+
+            fixture.store.transact(tx -> {
+                var _ = fixture.operations.cancel(tx, first, "alice");
+                return attempts[0]++ == 0 ? fixture.enqueue(QUICK, "schema", "~graph") : first;
+            });
+
+            assertThat(attempts[0]).isOne();
+            assertThat(fixture.state(second)).isEqualTo(State.READY);
+        });
+    }
+
+    @Test
     void O2_targetsExistFromTheFirstMoment() {
         Fixture.play(fixture -> {
             OperationId id =

@@ -1,9 +1,9 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
-import dev.hedgerow.graph.branch.DroppedBranches;
 import dev.hedgerow.graph.branch.EntityHistory;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.Tags;
@@ -383,7 +383,7 @@ public final class Graph {
 
     /** Hands the rows of deleted branches to garbage collection, also after a crash. */
     public void purgeDeletedBranches() {
-        DroppedBranches.purge(graphContext.store(), id());
+        BranchRetention.purge(graphContext.store(), id());
     }
 
     /** Previews a merge without resolutions, with its first changes and conflicts. */

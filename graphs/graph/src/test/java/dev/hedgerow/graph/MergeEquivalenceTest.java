@@ -267,7 +267,8 @@ class MergeEquivalenceTest {
             try (Store.Snapshot now = test.store.snapshot()) {
                 for (Entry entry : now.stream(new BranchKeys(test.graph.id(), branch).all())) {
                     Tuple key = GraphKeys.inBranch(entry.key());
-                    boolean history = List.of("h", "l", "k", "m").contains(key.string(0));
+                    boolean history =
+                            List.of("h", "l", "k", "m", "j", "v", "w").contains(key.string(0));
                     boolean nothing =
                             key.string(0).equals("c") && Arrays.equals(entry.value(), new byte[8]);
                     if (!history && !nothing) {

@@ -66,14 +66,16 @@ public final class BranchCommands {
     @Command(name = "list", description = "List the branches of a graph and their heads")
     int list(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Option(names = "--tree", description = "Show each branch below its parent")
+                    boolean asTree,
             @Option(
-                            names = "--tree",
-                            description =
-                                    "Show each branch below its parent; with GRAPH@BRANCH, only those below that one")
-                    boolean asTree) {
-        if (asTree) {
+                            names = "--below",
+                            paramLabel = "BRANCH",
+                            description = "Show only the tree that begins with this branch")
+                    Optional<String> root) {
+        if (asTree || root.isPresent()) {
             return session.answer(
-                    calls(graphAddress).branchTree(graphAddress.branch()),
+                    calls(graphAddress).branchTree(root.orElse(GraphAddress.MAIN)),
                     tree -> session.table(treeTable(tree.branches()), ""));
         }
         List<History.Branch> all = calls(graphAddress).branches();

@@ -145,12 +145,18 @@ public final class TargetQueues {
     }
 
     /** The waiting operations that no earlier entry of this queue excludes. */
-    private static List<OperationId> front(Reader reader, Target target) {
-        Optional<Entry> exclusive = first(reader, Keys.open(target, Target.Mode.EXCLUSIVE));
+    private static List<OperationId> front(Transaction transaction, Target target) {
+        Optional<Entry> exclusive = first(transaction, Keys.open(target, Target.Mode.EXCLUSIVE));
         KeyRange shared =
                 placeOf(exclusive)
                         .map(place -> before(target, Target.Mode.SHARED, place))
                         .orElse(Keys.open(target, Target.Mode.SHARED));
+        // A shared entry has held up no other shared one, so new ones must not keep it from
+        // leaving.
+        Reader reader =
+                target.mode() == Target.Mode.SHARED && exclusive.isEmpty()
+                        ? transaction.snapshot()
+                        : transaction;
         List<Entry> sharing = reader.scan(shared, WINDOW, Direction.ASCENDING);
         List<Entry> front = sharing.isEmpty() ? exclusive.stream().toList() : sharing;
         return front.stream()

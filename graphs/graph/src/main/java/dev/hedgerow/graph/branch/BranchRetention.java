@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
@@ -65,13 +66,7 @@ public final class BranchRetention {
     public static void addSuccessor(Transaction tx, GraphId graph, long of, long successor) {
         if (of != BranchRecord.MAIN && of != successor) {
             tx.put(new BranchKeys(graph, of).successor(successor), Tuple.of());
-            addReferrer(tx, graph, successor, of);
-        }
-    }
-
-    static void addReferrer(Transaction tx, GraphId graph, long of, long referrer) {
-        if (of != BranchRecord.MAIN && referrer != BranchRecord.MAIN) {
-            tx.put(new BranchKeys(graph, of).referrer(referrer), Tuple.of());
+            RetainedBranches.addReferrer(tx, graph, successor, of);
         }
     }
 
@@ -118,8 +113,16 @@ public final class BranchRetention {
         open.forEach(number -> tx.put(GraphKeys.releasedBranch(graph, number), Tuple.of()));
     }
 
+    /** Drops the queued branches, and frees their space. Can be repeated, and run concurrently. */
+    public static void purge(Store store, GraphId graph) {
+        while (store.transact(tx -> resume(tx, graph))) {
+            // The last fork of a long chain drops all of it.
+        }
+        DroppedBranches.purge(store, graph);
+    }
+
     /** Continues with the queue of {@link #release}. Returns false if it was empty. */
-    static boolean resume(Transaction tx, GraphId graph) {
+    private static boolean resume(Transaction tx, GraphId graph) {
         List<Entry> next =
                 tx.scan(GraphKeys.releasedBranches(graph), 1, Reader.Direction.DESCENDING);
         for (Entry queued : next) {

@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * <p>A running reader is safe, because it has a snapshot from before the deletion.
  */
-public final class DroppedBranches {
+final class DroppedBranches {
     private static final int BATCH = 2_000;
 
     private DroppedBranches() {}
@@ -48,10 +48,8 @@ public final class DroppedBranches {
     }
 
     /** Works off the queue in small transactions. Can be repeated, and run concurrently. */
-    public static void purge(Store store, GraphId graph) {
-        while (store.transact(tx -> BranchRetention.resume(tx, graph))) {
-            // The last fork of a long chain drops all of it.
-        }
+    static void purge(Store store, GraphId graph) {
+
         for (List<Entry> queue = queue(store, graph);
                 !queue.isEmpty();
                 queue = queue(store, graph)) {

@@ -68,7 +68,7 @@ public final class HeldBases {
     /** Makes the target of a merge hold the merged state instead of its earlier one. */
     public void merged(BranchRecord target, Base base) {
         var space = new BranchKeys(graph, target.number());
-        BranchRetention.addReferrer(tx, graph, base.branch(), target.number());
+        RetainedBranches.addReferrer(tx, graph, base.branch(), target.number());
         tx.get(space.hold(base.branch())).ifPresent(this::end);
         if (protect(base, payer(target))) {
             hold(base, target.number(), OWN);

@@ -10,7 +10,6 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.SchemaIndex;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Failure;
@@ -68,7 +67,7 @@ final class SchemaMerge {
                                 .formatted(into.name()));
             }
             if (fresh) {
-                SchemaIndex.write(tx, graphContext, rows.schema(), merged);
+                graphContext.writeSchema(tx, rows.schema(), merged);
             }
             SchemaMigration.follow(tx, graphContext, into, rows);
             IndexBackfill.request(

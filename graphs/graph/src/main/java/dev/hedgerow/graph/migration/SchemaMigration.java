@@ -15,7 +15,6 @@ import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.SchemaIndex;
 import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
@@ -132,7 +131,7 @@ public final class SchemaMigration {
             dropped.addAll(abandon(tx, branch));
         }
         if (!steps.isEmpty()) {
-            SchemaIndex.write(tx, context, plan.result(), List.of(version));
+            context.writeSchema(tx, plan.result(), List.of(version));
         }
         if (plan.readsRows()) {
             // an invalid expression must fail here, and not in every writer

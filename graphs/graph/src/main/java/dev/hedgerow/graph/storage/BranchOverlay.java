@@ -37,7 +37,19 @@ public final class BranchOverlay {
     /** The value of entries that have all information in their key. */
     public static final byte[] PRESENT = {1};
 
-    private final GraphContext context;
+    /** What a node knows of the ancestors of one graph's branches. */
+    public interface Lineages {
+        GraphId id();
+
+        KeySummaries summaries();
+
+        /**
+         * The lineage of a stored branch at a timestamp. The branch itself is its first segment.
+         */
+        Segment lineage(BranchRecord branch, CommitTimestamp at);
+    }
+
+    private final Lineages context;
     private final Segment lineage;
     private final Layer top;
     private final Function<CommitTimestamp, Reader> past;
@@ -48,10 +60,7 @@ public final class BranchOverlay {
      * @param past opens an ancestor when it is first read
      */
     public BranchOverlay(
-            GraphContext context,
-            Segment lineage,
-            Reader top,
-            Function<CommitTimestamp, Reader> past) {
+            Lineages context, Segment lineage, Reader top, Function<CommitTimestamp, Reader> past) {
         this.context = context;
         this.lineage = lineage;
         this.top = new Layer(new BranchKeys(context.id(), lineage.branch()), top);
@@ -59,14 +68,17 @@ public final class BranchOverlay {
     }
 
     /** The branch in the transaction. Only its own rows can cause conflicts. */
-    public static BranchOverlay of(GraphContext context, BranchRecord branch, Transaction tx) {
+    public static BranchOverlay of(Lineages context, BranchRecord branch, Transaction tx) {
         return of(context, branch, tx, past(context.id(), tx));
     }
 
     /** The branch at the start of the transaction, read without conflicts. */
-    public static BranchOverlay snapshot(
-            GraphContext context, BranchRecord branch, Transaction tx) {
-        return of(context, branch, tx.asOf(context.keys(), tx.stamp()), past(context.id(), tx));
+    public static BranchOverlay snapshot(Lineages context, BranchRecord branch, Transaction tx) {
+        return of(
+                context,
+                branch,
+                tx.asOf(GraphKeys.all(context.id()), tx.stamp()),
+                past(context.id(), tx));
     }
 
     /**
@@ -75,7 +87,7 @@ public final class BranchOverlay {
      * @param past opens earlier snapshots
      */
     public static BranchOverlay of(
-            GraphContext context,
+            Lineages context,
             BranchRecord branch,
             Reader top,
             Function<CommitTimestamp, Reader> past) {

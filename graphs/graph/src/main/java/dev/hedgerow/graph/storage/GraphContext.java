@@ -15,6 +15,7 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.util.BitSet;
 import java.util.List;
@@ -39,7 +40,8 @@ public record GraphContext(
         KeySummaries summaries,
         LoadRequest.Limits loads,
         Consumer<String> writes,
-        Branch.Backfills backfills) {
+        Branch.Backfills backfills)
+        implements BranchOverlay.Lineages {
     /** Reports a write that has ended, and returns its outcome. */
     public <T> T written(String branch, T outcome) {
         writes.accept(branch);
@@ -84,7 +86,7 @@ public record GraphContext(
         IntFunction<BitSet> dropped =
                 type -> {
                     try (var now = store.snapshot()) {
-                        return new SchemaIndex(this, now).dropped(type);
+                        return index(now).dropped(type);
                     }
                 };
         return new SchemaHistory(
@@ -93,7 +95,16 @@ public record GraphContext(
 
     /** What a new version must respect, for a branch that has this one. */
     public SchemaLineage schemaLineage(Reader reader, int version) {
-        return new SchemaIndex(this, reader).seenFrom(version);
+        return index(reader).seenFrom(version, history());
+    }
+
+    /** Writes and indexes a version that was made from one or two others. */
+    public void writeSchema(Transaction tx, Schema schema, List<Integer> parents) {
+        index(tx).write(tx, schema, parents);
+    }
+
+    private SchemaIndex index(Reader reader) {
+        return new SchemaIndex(id, version -> rows(version).schema(), reader);
     }
 
     /**
@@ -107,7 +118,7 @@ public record GraphContext(
                 .toList();
     }
 
-    /** The lineage of a stored branch at a timestamp. The branch itself is its first segment. */
+    @Override
     public Segment lineage(BranchRecord branch, CommitTimestamp at) {
         return ancestry.lineage(id, branch, at);
     }

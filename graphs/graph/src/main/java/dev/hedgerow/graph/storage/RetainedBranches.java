@@ -6,6 +6,8 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,15 @@ public final class RetainedBranches {
         return StreamSupport.stream(reader.stream(range).spliterator(), false)
                 .map(entry -> entry.key().tuple())
                 .map(key -> key.number(key.size() - 1));
+    }
+
+    /**
+     * Records that a branch has rows which name another one, and which the drop of that removes.
+     */
+    public static void addReferrer(Transaction tx, GraphId graph, long of, long referrer) {
+        if (of != BranchRecord.MAIN && referrer != BranchRecord.MAIN) {
+            tx.put(new BranchKeys(graph, of).referrer(referrer), Tuple.of());
+        }
     }
 
     /** Whether the branch of a segment still has its name. */

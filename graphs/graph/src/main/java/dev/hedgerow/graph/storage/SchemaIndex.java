@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.migration.SchemaHistory;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
@@ -23,6 +24,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -33,20 +35,22 @@ import java.util.stream.Stream;
  * <p>The transaction that writes a version also indexes it. Versions that the index lacks, the
  * first one and those of earlier builds, are indexed in memory until then. Not thread-safe.
  */
-public final class SchemaIndex {
+final class SchemaIndex {
     /** In place of a type, the graph; in place of a property, the type. */
     private static final int WHOLE = 0;
 
-    private final GraphContext context;
+    private final GraphId graph;
+    private final IntFunction<Schema> versions;
     private final Reader reader;
     private final NavigableMap<Key, Tuple> unwritten = new TreeMap<>();
     private final int newest;
     private int nextType;
 
-    public SchemaIndex(GraphContext context, Reader reader) {
-        this.context = context;
+    SchemaIndex(GraphId graph, IntFunction<Schema> versions, Reader reader) {
+        this.graph = graph;
+        this.versions = versions;
         this.reader = reader;
-        newest = SchemaVersions.newest(reader, context.id());
+        newest = SchemaVersions.newest(reader, graph);
         Optional<Tuple> head = numbers(WHOLE);
         nextType = head.map(each -> (int) each.number(1)).orElse(0);
         if (head.isEmpty() && schema(newest).isOpen()) {
@@ -56,21 +60,19 @@ public final class SchemaIndex {
         }
         int indexed = head.map(each -> (int) each.number(0)).orElse(0);
         for (int version = indexed + 1; version <= newest; version++) {
-            add(schema(version), SchemaVersions.parents(reader, context.id(), version));
+            add(schema(version), SchemaVersions.parents(reader, graph, version));
         }
     }
 
-    /** Writes a version that was made from one or two others. */
-    public static void write(
-            Transaction tx, GraphContext context, Schema schema, List<Integer> parents) {
-        var index = new SchemaIndex(context, tx);
-        index.add(schema, parents);
-        index.unwritten.forEach(tx::put);
-        SchemaVersions.write(tx, context.id(), schema, parents);
+    /** Writes a version that was made from one or two others, in the transaction that it reads. */
+    void write(Transaction tx, Schema schema, List<Integer> parents) {
+        add(schema, parents);
+        unwritten.forEach(tx::put);
+        SchemaVersions.write(tx, graph, schema, parents);
     }
 
     private Schema schema(int version) {
-        return context.rows(version).schema();
+        return versions.apply(version);
     }
 
     private static Stream<EntityType> types(Schema schema) {
@@ -79,8 +81,7 @@ public final class SchemaIndex {
 
     private void add(Schema schema, List<Integer> parents) {
         nextType = Math.max(nextType, schema.nextNumber());
-        unwritten.put(
-                GraphKeys.schemaNumbers(context.id(), WHOLE), Tuple.of(schema.version(), nextType));
+        unwritten.put(GraphKeys.schemaNumbers(graph, WHOLE), Tuple.of(schema.version(), nextType));
         if (parents.isEmpty()) {
             if (schema.isOpen()) {
                 types(schema).forEach(type -> addNumbers(type, new BitSet()));
@@ -122,7 +123,7 @@ public final class SchemaIndex {
         NextNumbers next = next(type);
         dropped.or(dropped(type.number()));
         unwritten.put(
-                GraphKeys.schemaNumbers(context.id(), type.number()),
+                GraphKeys.schemaNumbers(graph, type.number()),
                 Tuple.of(next.property(), next.constraint(), dropped.toByteArray()));
     }
 
@@ -165,8 +166,7 @@ public final class SchemaIndex {
     }
 
     private void define(Tuple name, Tuple definition, int version) {
-        unwritten.put(
-                GraphKeys.schemaDefinition(context.id(), name, definition), Tuple.of(version));
+        unwritten.put(GraphKeys.schemaDefinition(graph, name, definition), Tuple.of(version));
     }
 
     private static Tuple name(EntityType type) {
@@ -182,7 +182,7 @@ public final class SchemaIndex {
     }
 
     private Optional<Tuple> numbers(int type) {
-        Key key = GraphKeys.schemaNumbers(context.id(), type);
+        Key key = GraphKeys.schemaNumbers(graph, type);
         return Optional.ofNullable(unwritten.get(key)).or(() -> reader.get(key).map(Entry::tuple));
     }
 
@@ -199,19 +199,18 @@ public final class SchemaIndex {
     }
 
     private List<Schema> defining(Tuple name) {
-        KeyRange range = GraphKeys.schemaDefinitions(context.id(), name);
-        var versions = new TreeSet<Integer>();
-        reader.stream(range).forEach(entry -> versions.add((int) entry.tuple().number(0)));
+        KeyRange range = GraphKeys.schemaDefinitions(graph, name);
+        var numbers = new TreeSet<Integer>();
+        reader.stream(range).forEach(entry -> numbers.add((int) entry.tuple().number(0)));
         unwritten
                 .subMap(range.from(), range.to())
                 .values()
-                .forEach(value -> versions.add((int) value.number(0)));
-        return versions.stream().map(this::schema).toList();
+                .forEach(value -> numbers.add((int) value.number(0)));
+        return numbers.stream().map(this::schema).toList();
     }
 
     /** The versions as a branch with this one sees them. Valid as long as the reader. */
-    public SchemaLineage seenFrom(int version) {
-        SchemaHistory history = context.history();
+    SchemaLineage seenFrom(int version, SchemaHistory history) {
         return new SchemaLineage() {
             @Override
             public int newest() {

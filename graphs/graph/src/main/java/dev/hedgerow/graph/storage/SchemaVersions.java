@@ -169,7 +169,7 @@ public final class SchemaVersions {
         tx.put(GraphKeys.schema(graph, schema.version()), Schemas.encode(schema));
     }
 
-    /** Writes a later version, for {@link SchemaIndex#write}. */
+    /** Writes a later version, for {@code SchemaIndex}. */
     static void write(Transaction tx, GraphId graph, Schema schema, List<Integer> from) {
         write(tx, graph, schema);
         tx.put(GraphKeys.schemaParent(graph, schema.version()), Tuple.ofAll(from));

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.cli.Main;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.core.Quotas;
-import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
@@ -133,15 +132,11 @@ final class DelegationTest {
         allow("quinn", "write", "*");
         List<String> callers = List.of(quinn, tokenOf(quinn, "a", ""), tokenOf(quinn, "b", ""));
         int limit = Quotas.DEFAULT.token().branches();
-        var graph = server.node().core().graphs().find("default", "quota").orElseThrow();
-        for (int i = callers.size(); i < limit; i++) {
-            var _ = graph.createBranch(CreateBranch.of("b" + i, "quinn"));
-        }
-        IntStream.range(0, callers.size())
+        IntStream.range(0, limit)
                 .forEach(i ->
                         ok(
                                 ask(
-                                        callers.get(i),
+                                        callers.get(i % 3),
                                         "POST /graphs/quota/branches",
                                         "{'name': 'b%d'}".formatted(i))));
 

@@ -138,7 +138,7 @@ final class CommandLineTest {
                 """
                 branch delete forest l2 --yes => Deleted branch l2
                 branch list forest --tree => └─ l3 +2 +l1
-                branch list forest@l4 --tree => l4 +0 +l3
+                branch list forest --below l4 => l4 +0 +l3
                 branch delete forest l1 --with-forks => exit .*l1 and its 3 forks: add --yes
                 branch delete forest l1 --with-forks --yes => Deleted branch l1 of forest and 3 forks
                 """);
