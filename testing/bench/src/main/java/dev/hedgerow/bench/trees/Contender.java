@@ -15,7 +15,7 @@ interface Contender extends AutoCloseable {
 
     void add(String branch, Property property);
 
-    /** Returns the rows as {@link List#toString} prints them. */
+    /** Returns the rows as {@code List.toString} prints them. */
     String run(String branch, Statement statement, String added, List<Integer> arguments);
 
     /** Ends a step, for a database that does not commit each statement. */
