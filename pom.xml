@@ -39,6 +39,7 @@
     <module>features/api</module>
     <module>features/core</module>
     <module>features/reviews</module>
+    <module>features/memory</module>
     <module>features/sources</module>
     <module>features/archives</module>
     <module>features/automation</module>
@@ -225,6 +226,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId><version>${project.version}</version></dependency>

@@ -31,6 +31,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>memory</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId></dependency>

@@ -324,9 +324,11 @@ export interface ChangeGroup {
     values: string[];
     /** The title, the samples and the values, on several lines */
     text: string;
+    /** In a memory, in place of title, samples and values */
+    entry?: ReviewEntry;
 }
 
-/** A page of the groups of a review, deletions first. Every row of the merge is in exactly one. */
+/** A page of the groups of a review, deletions first. Every row of the merge is in exactly one. In a memory, the entries come last, and an entity that comes or goes with the entries that name it is in none. */
 export interface ChangeGroupPage {
     fromCommit: string;
     intoCommit: string;
@@ -855,13 +857,19 @@ export interface Explanation {
     reason: string;
 }
 
-/** A fact with the time and the actor of the commit that wrote it. */
+/** A fact with the time and the actor of the commit that wrote its text. */
 export interface Fact {
     id: string;
+    /** Its first 2,000 characters */
     text: string;
     at?: string;
     /** Absent if that is the caller */
     author?: string;
+    scope?: string;
+    when?: string;
+    pinned: boolean;
+    /** Up to five texts that it has replaced, the latest first */
+    earlier: string[];
 }
 
 /** A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page. */
@@ -918,9 +926,11 @@ export interface FleetPlan {
 export interface Forget {
     /** Ids */
     facts?: string[];
-    /** Names; the facts about them go too */
+    /** Names; the facts about them go too. An entity stays for the facts of other scopes. */
     entities?: string[];
     links?: MemoryLink[];
+    /** The project whose facts can be forgotten, besides those without a scope */
+    scope?: string;
     /** Whether a review is opened afterwards. An open one is updated only if something was deleted. */
     propose?: boolean;
 }
@@ -1248,6 +1258,8 @@ export interface LeaveOut {
     reason?: string;
     /** Whether other rows may go that depend on these */
     withDependents?: boolean;
+    /** Whether the facts are also erased from all commits and files. The ids must be those of at most 20 entries that are `erasable`. */
+    erase?: boolean;
 }
 
 /** The result of a request to leave rows out. */
@@ -1259,6 +1271,8 @@ export interface LeaveOutResult {
     dependents: number;
     /** The first 100 dependents, a line each */
     changes: string[];
+    /** The ids of the operations that erase the facts; none for a repeated request */
+    erasures: string[];
 }
 
 /** Rows that a reviewer has returned to the merge base. */
@@ -1376,13 +1390,24 @@ export interface MemberKey {
     generation: number;
 }
 
-/** A memory as one caller uses it: `(:Fact {text})-[:ABOUT]->(:Entity {name})`, and links between entities. */
+/** A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities. */
 export interface Memory {
     graph: string;
     /** Which the caller writes; absent if it may only read */
     branch?: string;
     /** Whether that is a standing branch */
     reviewed: boolean;
+}
+
+/** The pinned facts of a scope, and then its 20 newest. */
+export interface MemoryBrief {
+    facts: Fact[];
+    /** The number of all others */
+    moreFacts: number;
+    /** The facts that the caller has added, changed or forgotten, and that no review has merged yet */
+    waitingFacts: number;
+    /** Of all agents, counted up to 100 */
+    openReviews: number;
 }
 
 /** A relationship between two entities, by their names. */
@@ -1413,24 +1438,18 @@ export interface MemoryProposal {
     notices: MemoryNotice[];
 }
 
-/** A query of a memory. */
-export interface MemoryQuery {
-    cypher: string;
-}
-
-/** The result of a query of a memory. */
-export interface MemoryRows {
-    result: QueryResult;
-    notices: MemoryNotice[];
-    warnings: string[];
-}
-
 /** The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but reports nothing as known or deleted. */
 export interface MemoryWrite {
     /** Of the given facts, in their order */
     ids: string[];
     /** Those of these ids whose text was there before */
     known: string[];
+    /** Up to three other facts that may repeat or contradict a new text */
+    similar: Fact[];
+    /** The forgotten ones, with their other spellings and those joined to them */
+    entities: string[];
+    /** Those that stay although their names resemble a forgotten one */
+    similarEntities: string[];
     /** The element ids of the deleted nodes, at most 100, the entities first; an erasure takes them */
     deleted: string[];
     /** The number of all deleted facts */
@@ -1554,13 +1573,19 @@ export interface Mutate {
     return?: "diff";
 }
 
-/** A fact to remember. A text that is known adds nothing. */
+/** A fact to remember. A text that its scope has, whatever its case, spaces and final full stop, is known: it only gains the entities, the time and the pin. With another time, it is another fact. */
 export interface NewFact {
     text: string;
     /** The names of entities, which are created if they are missing */
     about?: string[];
-    /** The ids of facts, which are deleted */
+    /** The ids of facts. The first gets this text and time, and keeps its id, scope and entities. The others are deleted. */
     replaces?: string[];
+    /** The year, month or day that it is about, or two of them with a slash between */
+    when?: string;
+    /** Whether it leads a recall without arguments; a scope has at most 30 of these */
+    pinned?: boolean;
+    /** Whether it has no scope, although the request has one */
+    everywhere?: boolean;
 }
 
 /** A node at a commit. */
@@ -2114,11 +2139,15 @@ export interface Ranges {
     groups: Group[];
 }
 
-/** A request for facts. Without `query`, the newest ones. */
+/** A request for facts. Without `query`, the newest ones. Without `about` and `when` too, all pinned facts come before them, and do not count for `limit`. */
 export interface Recall {
     query?: string;
-    /** Only facts about one of these entities, in any case */
+    /** Only facts about one of these entities. A name also matches without its accents, and by whole words. */
     about?: string[];
+    /** Prefers the facts of this year, month, day or period, by their time or else by their commit */
+    when?: string;
+    /** The project whose facts are read, besides those without a scope */
+    scope?: string;
     limit?: number;
     /** A time, on the caller's own branch */
     at?: string;
@@ -2129,10 +2158,16 @@ export interface Recall {
 /** Facts, the best first. */
 export interface Recalled {
     facts: Fact[];
-    /** Those of the facts; without a query or `about`, those with the most facts */
+    /** How many others match. With a query, that is a lower bound. */
+    moreFacts: number;
+    /** The entities that the names in the request have matched */
+    about: string[];
+    /** Those of the facts; without arguments, those with the most facts and links */
     entities: string[];
-    /** Of these entities */
+    /** Of these entities, and those that match the query, the best first */
     links: MemoryLink[];
+    /** A lower bound of the number of others */
+    moreLinks: number;
     notices: MemoryNotice[];
     warnings: string[];
 }
@@ -2156,7 +2191,11 @@ export interface Release {
 export interface Remember {
     facts?: NewFact[];
     links?: MemoryLink[];
-    /** Whether a review is opened afterwards. An open one is updated only if something was deleted. */
+    /** Two names of one entity, which the link `SAME_AS` then joins */
+    same?: string[];
+    /** The project of the new facts */
+    scope?: string;
+    /** Whether a review is opened afterwards. An open one is updated only if something was replaced. */
     propose?: boolean;
 }
 
@@ -2327,6 +2366,28 @@ export interface ReviewEffect {
     otherBranchCount: number;
     /** Why commits of another owner block the merge, unless an administrator gives a reason */
     foreignCommits?: string;
+}
+
+/** One change of a memory, with its whole texts. */
+export interface ReviewEntry {
+    kind: "fact" | "link" | "entity";
+    /** Under which it is listed: an entity, or why it comes first. Entries with one heading follow each other. */
+    heading: string;
+    /** After the change; absent if it is deleted */
+    text?: string;
+    /** The texts that it replaces or deletes */
+    before: string[];
+    /** The entities of a fact, after the change or before its deletion */
+    about: string[];
+    scope?: string;
+    when?: string;
+    pinned: boolean;
+    /** Whatever else it changes, a sentence each */
+    notes: string[];
+    /** Why it needs a closer look, a sentence each */
+    warnings: string[];
+    /** Whether the caller can `erase` it when leaving it out */
+    erasable: boolean;
 }
 
 /** A page of reviews, newest first. `next` is the position of the next page. */

@@ -125,10 +125,16 @@ final class Update {
         return signer.idempotencyKey().isPresent() && call.has(Behavior.CLIENT_KEYS);
     }
 
-    /** Returns the query with its parameters, to which an idempotency key is bound. */
+    /** Returns what an idempotency key is bound to: by default, the query with its parameters. */
     private String text() {
         if (text == null) {
-            text = call.request().text() + "\n" + printable(call.request().parameters());
+            text =
+                    Objects.requireNonNull(author)
+                            .act()
+                            .orElseGet(() ->
+                                    call.request().text()
+                                            + "\n"
+                                            + printable(call.request().parameters()));
         }
         return text;
     }

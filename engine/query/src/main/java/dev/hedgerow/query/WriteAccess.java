@@ -28,6 +28,16 @@ public interface WriteAccess {
      * The author of a commit.
      *
      * @param message at most 4,096 characters, may be empty
+     * @param act what the key is bound to, in place of the statement and its parameters
      */
-    record Author(String actor, String message, Optional<IdempotencyKey> idempotencyKey) {}
+    record Author(
+            String actor,
+            String message,
+            Optional<IdempotencyKey> idempotencyKey,
+            Optional<String> act) {
+        /** An author whose key is bound to the statement and its parameters. */
+        public Author(String actor, String message, Optional<IdempotencyKey> idempotencyKey) {
+            this(actor, message, idempotencyKey, Optional.empty());
+        }
+    }
 }

@@ -80,6 +80,7 @@ public record ChangeView(
      * @param values a line each about the rows that are no samples: the distinct values of each
      *     property, or how many are unread
      * @param text the title, the samples and the values, on several lines
+     * @param entry in a memory, in place of title, samples and values
      */
     @SchemaName("ChangeGroup")
     public record Group(
@@ -90,10 +91,46 @@ public record ChangeView(
             Optional<String> title,
             List<History.Change> samples,
             List<String> values,
-            String text) {}
+            String text,
+            Optional<Entry> entry) {}
+
+    /**
+     * One change of a memory, with its whole texts.
+     *
+     * @param heading under which it is listed: an entity, or why it comes first. Entries with one
+     *     heading follow each other.
+     * @param text after the change; absent if it is deleted
+     * @param before the texts that it replaces or deletes
+     * @param about the entities of a fact, after the change or before its deletion
+     * @param notes whatever else it changes, a sentence each
+     * @param warnings why it needs a closer look, a sentence each
+     * @param erasable whether the caller can {@code erase} it when leaving it out
+     */
+    @SchemaName("ReviewEntry")
+    public record Entry(
+            @Constraint(oneOf = {"fact", "link", "entity"}) String kind,
+            String heading,
+            Optional<String> text,
+            List<String> before,
+            List<String> about,
+            Optional<String> scope,
+            Optional<String> when,
+            boolean pinned,
+            List<String> notes,
+            List<String> warnings,
+            boolean erasable) {
+        /** This entry for a caller who cannot erase it. */
+        public Entry unerasable() {
+            return new Entry(
+                    kind, heading, text, before, about, scope, when, pinned, notes, warnings,
+                    false);
+        }
+    }
 
     /**
      * A page of the groups of a review, deletions first. Every row of the merge is in exactly one.
+     * In a memory, the entries come last, and an entity that comes or goes with the entries that
+     * name it is in none.
      *
      * @param summary the changes of the whole review by label
      */

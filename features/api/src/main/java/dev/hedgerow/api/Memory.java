@@ -7,24 +7,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A memory as one caller uses it: {@code (:Fact {text})-[:ABOUT]->(:Entity {name})}, and links
- * between entities.
+ * A memory as one caller uses it: {@code (:Fact {text, scope?, when?, pinned?,
+ * earlier?})-[:ABOUT]->(:Entity {name})}, and links between entities.
  *
  * @param branch which the caller writes; absent if it may only read
  * @param reviewed whether that is a standing branch
  */
 public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     /**
-     * A fact to remember. A text that is known adds nothing.
+     * A fact to remember. A text that its scope has, whatever its case, spaces and final full stop,
+     * is known: it only gains the entities, the time and the pin. With another time, it is another
+     * fact.
      *
      * @param about the names of entities, which are created if they are missing
-     * @param replaces the ids of facts, which are deleted
+     * @param replaces the ids of facts. The first gets this text and time, and keeps its id, scope
+     *     and entities. The others are deleted.
+     * @param when the year, month or day that it is about, or two of them with a slash between
+     * @param pinned whether it leads a recall without arguments; a scope has at most 30 of these
+     * @param everywhere whether it has no scope, although the request has one
      */
     @SchemaName("NewFact")
     public record NewFact(
             @Constraint(min = 1, max = 2000) String text,
             @Constraint(max = 20) Optional<List<String>> about,
-            @Constraint(max = 20) Optional<List<String>> replaces) {}
+            @Constraint(max = 20) Optional<List<String>> replaces,
+            @Constraint(examples = "2026-03-01/2026-03-07") Optional<String> when,
+            Optional<Boolean> pinned,
+            Optional<Boolean> everywhere) {}
 
     /** A relationship between two entities, by their names. */
     @SchemaName("MemoryLink")
@@ -33,19 +42,25 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     /**
      * What to remember.
      *
+     * @param same two names of one entity, which the link {@code SAME_AS} then joins
+     * @param scope the project of the new facts
      * @param propose whether a review is opened afterwards. An open one is updated only if
-     *     something was deleted.
+     *     something was replaced.
      */
     public record Remember(
             @Constraint(max = 100) Optional<List<NewFact>> facts,
             @Constraint(max = 100) Optional<List<Link>> links,
+            @Constraint(max = 2) Optional<List<String>> same,
+            @Constraint(max = 200) Optional<String> scope,
             @Constraint(byDefault = "true") Optional<Boolean> propose) {}
 
     /**
      * What to forget. An unknown id, name or link fails the request.
      *
      * @param facts ids
-     * @param entities names; the facts about them go too
+     * @param entities names; the facts about them go too. An entity stays for the facts of other
+     *     scopes.
+     * @param scope the project whose facts can be forgotten, besides those without a scope
      * @param propose whether a review is opened afterwards. An open one is updated only if
      *     something was deleted.
      */
@@ -53,6 +68,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             @Constraint(max = 100) Optional<List<String>> facts,
             @Constraint(max = 100) Optional<List<String>> entities,
             @Constraint(max = 100) Optional<List<Link>> links,
+            @Constraint(max = 200) Optional<String> scope,
             @Constraint(byDefault = "true") Optional<Boolean> propose) {}
 
     /**
@@ -61,6 +77,9 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      *
      * @param ids of the given facts, in their order
      * @param known those of these ids whose text was there before
+     * @param similar up to three other facts that may repeat or contradict a new text
+     * @param entities the forgotten ones, with their other spellings and those joined to them
+     * @param similarEntities those that stay although their names resemble a forgotten one
      * @param deleted the element ids of the deleted nodes, at most 100, the entities first; an
      *     erasure takes them
      * @param deletedFacts the number of all deleted facts
@@ -70,6 +89,9 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     public record Written(
             List<String> ids,
             List<String> known,
+            List<Fact> similar,
+            List<String> entities,
+            List<String> similarEntities,
             List<String> deleted,
             long deletedFacts,
             Optional<Proposal> proposal,
@@ -77,47 +99,72 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             List<String> warnings) {}
 
     /**
-     * A request for facts. Without {@code query}, the newest ones.
+     * A request for facts. Without {@code query}, the newest ones. Without {@code about} and {@code
+     * when} too, all pinned facts come before them, and do not count for {@code limit}.
      *
-     * @param about only facts about one of these entities, in any case
+     * @param about only facts about one of these entities. A name also matches without its accents,
+     *     and by whole words.
+     * @param when prefers the facts of this year, month, day or period, by their time or else by
+     *     their commit
+     * @param scope the project whose facts are read, besides those without a scope
      * @param at a time, on the caller's own branch
      * @param wordsOnly whether the embedding model is not used
      */
     public record Recall(
             @Constraint(max = 2000) Optional<String> query,
             @Constraint(max = 20) Optional<List<String>> about,
+            Optional<String> when,
+            @Constraint(max = 200) Optional<String> scope,
             @Constraint(min = 1, max = 100, byDefault = "10") Optional<Integer> limit,
             Optional<String> at,
             Optional<Boolean> wordsOnly) {}
 
     /**
-     * A fact with the time and the actor of the commit that wrote it.
+     * A fact with the time and the actor of the commit that wrote its text.
      *
+     * @param text its first 2,000 characters
      * @param author absent if that is the caller
+     * @param earlier up to five texts that it has replaced, the latest first
      */
-    public record Fact(String id, String text, Optional<Instant> at, Optional<String> author) {}
+    public record Fact(
+            String id,
+            String text,
+            Optional<Instant> at,
+            Optional<String> author,
+            Optional<String> scope,
+            Optional<String> when,
+            boolean pinned,
+            List<String> earlier) {}
 
     /**
      * Facts, the best first.
      *
-     * @param entities those of the facts; without a query or {@code about}, those with the most
-     *     facts
-     * @param links of these entities
+     * @param moreFacts how many others match. With a query, that is a lower bound.
+     * @param about the entities that the names in the request have matched
+     * @param entities those of the facts; without arguments, those with the most facts and links
+     * @param links of these entities, and those that match the query, the best first
+     * @param moreLinks a lower bound of the number of others
      */
     public record Recalled(
             List<Fact> facts,
+            long moreFacts,
+            List<String> about,
             List<String> entities,
             List<Link> links,
+            long moreLinks,
             List<Notice> notices,
             List<String> warnings) {}
 
-    /** A query of a memory. */
-    @SchemaName("MemoryQuery")
-    public record Read(@Constraint(max = 65_536) String cypher) {}
-
-    /** The result of a query of a memory. */
-    @SchemaName("MemoryRows")
-    public record Rows(QueryResult result, List<Notice> notices, List<String> warnings) {}
+    /**
+     * The pinned facts of a scope, and then its 20 newest.
+     *
+     * @param moreFacts the number of all others
+     * @param waitingFacts the facts that the caller has added, changed or forgotten, and that no
+     *     review has merged yet
+     * @param openReviews of all agents, counted up to 100
+     */
+    @SchemaName("MemoryBrief")
+    public record Brief(List<Fact> facts, long moreFacts, long waitingFacts, int openReviews) {}
 
     /**
      * A request for a review.

@@ -1,5 +1,7 @@
 package dev.hedgerow.api;
 
+import java.util.Optional;
+
 /**
  * An open graph as the memory of agents. A caller who may write an unprotected {@code main} does
  * so. Every other writer has a standing branch, which follows {@code main} and is merged by
@@ -44,18 +46,16 @@ public interface MemoryEndpoints {
 
     record RecallRequest(String graph, Memory.Recall body) {}
 
-    /**
-     * Runs a Cypher query that only reads, on the state that a recall sees. It returns at most 100
-     * rows.
-     */
-    Endpoint<QueryMemoryRequest, Memory.Rows> QUERY_MEMORY =
-            Endpoint.post(
-                            "/v1/graphs/{graph}/memory/query",
-                            QueryMemoryRequest.class,
-                            Memory.Rows.class)
-                    .withoutKey();
+    /** What an agent should know when a conversation starts. It takes no notices. */
+    Endpoint<BriefRequest, Memory.Brief> BRIEF =
+            Endpoint.get("/v1/graphs/{graph}/memory/brief", BriefRequest.class, Memory.Brief.class);
 
-    record QueryMemoryRequest(String graph, Memory.Read body) {}
+    /**
+     * A request for a brief.
+     *
+     * @param scope the project whose facts it has, besides those without a scope
+     */
+    record BriefRequest(String graph, Optional<String> scope) {}
 
     /**
      * Opens or updates the review of the caller's standing branch, if the branch has anything new.

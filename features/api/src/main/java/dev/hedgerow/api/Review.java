@@ -225,13 +225,16 @@ public record Review(
      *     bound to the rest of that effect, and no longer to that of the opening.
      * @param reason for the author
      * @param withDependents whether other rows may go that depend on these
+     * @param erase whether the facts are also erased from all commits and files. The ids must be
+     *     those of at most 20 entries that are {@code erasable}.
      */
     public record LeaveOut(
             @Constraint(min = 1, max = 1000) List<String> ids,
             String ifFrom,
             Optional<String> ifDecisions,
             @Constraint(max = 2000) Optional<String> reason,
-            @Constraint(byDefault = "false") Optional<Boolean> withDependents) {}
+            @Constraint(byDefault = "false") Optional<Boolean> withDependents,
+            @Constraint(byDefault = "false") Optional<Boolean> erase) {}
 
     /**
      * The result of a request to leave rows out.
@@ -240,10 +243,15 @@ public record Review(
      *     later facts; absent if there are dependents that were not allowed to go
      * @param rows with the dependents
      * @param changes the first 100 dependents, a line each
+     * @param erasures the ids of the operations that erase the facts; none for a repeated request
      */
     @SchemaName("LeaveOutResult")
     public record Trimmed(
-            Optional<String> commit, long rows, long dependents, List<String> changes) {}
+            Optional<String> commit,
+            long rows,
+            long dependents,
+            List<String> changes,
+            List<String> erasures) {}
 
     /**
      * A request to end a review without a merge.

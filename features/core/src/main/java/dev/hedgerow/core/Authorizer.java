@@ -403,9 +403,18 @@ public final class Authorizer {
     public CatalogEntry checkAllBranches(Principal principal, String what, CatalogEntry graph) {
         require(
                 principal,
-                on(Privilege.ADMINISTER, graph.id(), graph.name()).and(Grant::hasAllBranches),
+                onAllBranches(graph),
                 new Refusal(Privilege.ADMINISTER, what, graph.name(), "*"));
         return graph;
+    }
+
+    /** Whether {@link #checkAllBranches} passes. */
+    public static boolean administersAllBranches(Principal principal, CatalogEntry graph) {
+        return allows(principal, onAllBranches(graph));
+    }
+
+    private static Predicate<Grant> onAllBranches(CatalogEntry graph) {
+        return on(Privilege.ADMINISTER, graph.id(), graph.name()).and(Grant::hasAllBranches);
     }
 
     /** The graph for that, at the reader's timestamp. */

@@ -36,7 +36,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
      * @param properties without nulls
      */
     public record State(List<String> labels, List<String> unique, Map<String, Object> properties) {
-        static State of(EntityType type, Map<Integer, Object> values) {
+        public static State of(EntityType type, Map<Integer, Object> values) {
             if (OpenRow.isOpen(type)) {
                 OpenRow row = OpenRow.of(values);
                 return new State(

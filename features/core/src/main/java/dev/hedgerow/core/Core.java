@@ -217,6 +217,10 @@ public final class Core {
         return loads;
     }
 
+    public StorageResource storage() {
+        return storage;
+    }
+
     public RowResource rows() {
         return rows;
     }

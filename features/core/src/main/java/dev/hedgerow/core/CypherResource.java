@@ -8,7 +8,6 @@ import dev.hedgerow.api.QueryEndpoints.CheckQueryRequest;
 import dev.hedgerow.api.QueryEndpoints.OfQuery;
 import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
 import dev.hedgerow.api.QueryEndpoints.SlowQueriesRequest;
-import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.cypher.ValueSizes;
@@ -32,6 +31,7 @@ import dev.hedgerow.query.QueryStream;
 import dev.hedgerow.query.RunningQueries.RunningQuery;
 import dev.hedgerow.query.SlowQueryLog.Order;
 import dev.hedgerow.query.SlowQueryLog.SlowQuery;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.store.LostCommits;
 import java.time.Duration;
 import java.util.List;
@@ -180,7 +180,8 @@ public final class CypherResource {
                         new CheckedTransaction.OfRequest(
                                 runner.own(call.key()),
                                 !execution.isStored(),
-                                execution.staysOnBranch()),
+                                execution.staysOnBranch(),
+                                Optional.empty()),
                         execution.isReadOnly(),
                         execution.message());
         Function<CommitTimestamp, QueryViews> views =
@@ -214,22 +215,32 @@ public final class CypherResource {
     }
 
     /**
+     * The commit of a statement that another resource has derived from a request.
+     *
+     * @param act the request, to which the client's idempotency key is bound
+     */
+    public record Derived(String message, Optional<String> key, String act) {}
+
+    /**
      * Runs a statement that another resource has written, with the rights of the caller.
      *
-     * @param message of the commit; empty for a statement that only reads
+     * @param commit empty for a statement that only reads
      */
     public QueryAnswer answer(
             Principal principal,
             Graph graph,
             ViewAddress at,
             QueryRequest query,
-            Optional<String> message,
-            Optional<String> key) {
+            Optional<Derived> commit) {
         var settings =
                 Settings.of(
-                        new CheckedTransaction.OfRequest(principal.own(key), true, false),
-                        message.isEmpty(),
-                        message);
+                        new CheckedTransaction.OfRequest(
+                                principal.own(commit.flatMap(Derived::key)),
+                                false,
+                                true,
+                                commit.map(Derived::act)),
+                        commit.isEmpty(),
+                        commit.map(Derived::message));
         try (var transaction =
                 new CheckedTransaction(
                         engine,
@@ -241,15 +252,14 @@ public final class CypherResource {
         }
     }
 
-    /** An answer as the response of a query has it. */
-    public QueryResult result(Graph graph, ViewAddress at, QueryAnswer answer) {
-        return new QueryViews(
-                        graph.entry().name(),
-                        at.toString(),
-                        staleness.of(graph, at, answer.commit()),
-                        CellViews.Form.of(ValueForm.PLAIN),
-                        answer::milliseconds)
-                .result(answer);
+    /** Drops and adds rules of a branch as one commit, with the rights of the caller. */
+    public void declare(
+            Principal principal,
+            Graph graph,
+            String branch,
+            List<LabelRule> dropped,
+            List<LabelRule> added) {
+        engine.changeRule().declare(databases.access(principal), graph, branch, dropped, added);
     }
 
     private Graph open(Principal principal, String graph) {

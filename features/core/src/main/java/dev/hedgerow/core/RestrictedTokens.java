@@ -112,9 +112,9 @@ public final class RestrictedTokens {
                     TransactionEndpoints.ROLL_BACK_TRANSACTION,
                     TransactionEndpoints.RUN_STATEMENT,
                     // It uses the memory.
+                    MemoryEndpoints.BRIEF,
                     MemoryEndpoints.FORGET,
                     MemoryEndpoints.PROPOSE,
-                    MemoryEndpoints.QUERY_MEMORY,
                     MemoryEndpoints.RECALL,
                     MemoryEndpoints.REMEMBER,
                     MemoryEndpoints.SHOW_MEMORY,

@@ -24,6 +24,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
 import java.lang.System.Logger.Level;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ import java.util.function.Consumer;
 /**
  * What the store keeps: the retention, compaction and erasure of graphs, and backups of the node.
  */
-final class StorageResource {
+public final class StorageResource {
     private static final String CHANGE_RETENTION = "change a retention";
     private static final String ERASE_NODE = "erase a node";
     private static final String BACK_UP_NODE = "back up the node";
@@ -173,22 +174,23 @@ final class StorageResource {
         return operations.start(
                 call,
                 "erase %s\n%s".formatted(graph, node),
-                tx -> {
-                    CatalogEntry entry = authorizer.whole(tx, principal, ERASE_NODE, graph);
-                    String name = new Ids(engine.environment()).body();
-                    OperationId id =
-                            engine.erase().start(tx, entry, node, name, principal.origin());
-                    authorizer
-                            .audit()
-                            .record(
-                                    tx,
-                                    principal,
-                                    ERASE_NODE,
-                                    entry.name(),
-                                    entry.id().value(),
-                                    id.value());
-                    return id;
-                });
+                tx -> erase(tx, principal, graph, node));
+    }
+
+    /**
+     * Starts the erasure of a node in a transaction.
+     *
+     * @throws HedgerowException FORBIDDEN unless the caller administers all branches
+     */
+    public OperationId erase(
+            Transaction tx, Principal principal, String graph, EntityKey.NodeKey node) {
+        CatalogEntry entry = authorizer.whole(tx, principal, ERASE_NODE, graph);
+        String name = new Ids(engine.environment()).body();
+        OperationId id = engine.erase().start(tx, entry, node, name, principal.origin());
+        authorizer
+                .audit()
+                .record(tx, principal, ERASE_NODE, entry.name(), entry.id().value(), id.value());
+        return id;
     }
 
     /** Backs up the store at one timestamp into an empty or new directory, while the node runs. */

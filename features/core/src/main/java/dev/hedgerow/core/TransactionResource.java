@@ -92,7 +92,8 @@ final class TransactionResource {
                                 core.cluster().map(each -> each.self().value()).orElse(""))
                         .toString();
         String key = key(call, graph, id);
-        var ofRequest = new CheckedTransaction.OfRequest(Optional.of(key), false, false);
+        var ofRequest =
+                new CheckedTransaction.OfRequest(Optional.of(key), false, false, Optional.empty());
         leased.begin(
                 key,
                 call.principal().account(),

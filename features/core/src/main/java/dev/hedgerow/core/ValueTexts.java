@@ -78,7 +78,7 @@ public final class ValueTexts {
     }
 
     /** An escaped text in double quotes. */
-    static String quoted(String escaped) {
+    public static String quoted(String escaped) {
         return '"' + escaped.replace("\"", "\\\"") + '"';
     }
 

@@ -8,19 +8,19 @@ import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
+import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
-import dev.hedgerow.reviews.memory.MemoryIndexes;
-import dev.hedgerow.schema.OpenRow;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -34,38 +34,65 @@ import java.util.stream.Stream;
  * <tr><td>a deletion, or an update after which the old row is not found<td>a share of the deletions
  * <tr><td>a new label of an existing node<td>a person
  * </table>
+ *
+ * <p>An entry of a {@link ChangeInterpreter} counts as one row, and can need a person in any case.
  */
 final class AllowedChanges {
     private final Rule rule;
     private final Set<EntityKey> deleted = new HashSet<>();
 
-    /** The labels of the new nodes. */
-    private final Map<EntityKey, List<String>> created = new LinkedHashMap<>();
+    private final Set<EntityKey> created = new HashSet<>();
 
     /** The new relationships whose types the rule does not name. */
     private final Set<Link> links = new LinkedHashSet<>();
 
-    private record Link(String type, EntityKey.NodeKey source, EntityKey.NodeKey target) {}
+    private record Link(
+            EntityKey key, String type, EntityKey.NodeKey source, EntityKey.NodeKey target) {}
 
     private AllowedChanges(Rule rule) {
         this.rule = rule;
     }
 
     /**
-     * Returns how many rows of the merge count as deleted.
+     * Returns how many rows of the merge count, and how many of them as deleted.
      *
+     * @param rows all that the merge changes
      * @throws AutomaticMerges.Declined for the first change that the rule does not allow
      */
-    static long deletions(Graph graph, MergeRequest merge, Effect effect, Rule rule) {
+    static Amount of(
+            Graph graph,
+            MergeRequest merge,
+            Effect effect,
+            Rule rule,
+            long rows,
+            Optional<Function<List<ChangedRow>, Interpretation>> interpreter) {
         var changes = new AllowedChanges(rule);
-        var page = MergePreview.Page.visiting((_, change, _) -> changes.add(change));
+        var kept = new ArrayList<ChangedRow>();
+        var page =
+                MergePreview.Page.visiting((_, change, bytes) -> {
+                    if (interpreter.isEmpty() || !RowViews.isShown(change)) {
+                        changes.add(change);
+                    } else {
+                        ResourceAccount.current().reserve(2 * bytes);
+                        kept.add(ChangedRow.of(change));
+                    }
+                });
         require(
                 graph.previewMerge(merge, page, effect.into()).from().equals(effect.from()),
                 "The branch has got another commit: open it again");
-        try (GraphView target = graph.view(new ViewAddress.Head(merge.into()), effect.into())) {
-            changes.links.forEach(link -> changes.requireAmongNewNodes(link, target));
+        Interpretation meaning =
+                interpreter.map(each -> each.apply(kept)).orElse(Interpretation.NONE);
+        var attached = new HashSet<EntityKey>();
+        for (ChangeInterpreter.Entry entry : meaning.entries()) {
+            require(entry.objection().isEmpty(), "%s", entry.objection().orElse(""));
+            attached.addAll(entry.attachesFreely() ? entry.rows() : List.of());
         }
-        return changes.deleted.size();
+        kept.forEach(row -> changes.add(row.change()));
+        changes.links.stream()
+                .filter(link -> !attached.contains(link.key()))
+                .forEach(changes::requireAmongNewNodes);
+        return new Amount(
+                rows - meaning.rows().size() + meaning.entries().size(), changes.deleted.size());
     }
 
     private void add(Change change) {
@@ -82,10 +109,14 @@ final class AllowedChanges {
         } else if (change.kind() == Change.Kind.INSERTED) {
             List<String> labels = row.after().orElseThrow().labels();
             if (change instanceof Change.OfNode) {
-                created.put(change.key(), labels);
+                created.add(change.key());
             } else if (!rule.attach().contains(labels.getFirst())) {
                 links.add(
-                        new Link(labels.getFirst(), row.nodes().getFirst(), row.nodes().getLast()));
+                        new Link(
+                                change.key(),
+                                labels.getFirst(),
+                                row.nodes().getFirst(),
+                                row.nodes().getLast()));
             }
         }
     }
@@ -127,21 +158,10 @@ final class AllowedChanges {
         }
     }
 
-    private void requireAmongNewNodes(Link link, GraphView target) {
+    private void requireAmongNewNodes(Link link) {
         require(
-                (created.containsKey(link.source()) && created.containsKey(link.target()))
-                        || isAboutOfNewFact(link, target),
+                created.contains(link.source()) && created.contains(link.target()),
                 "It attaches %s to an existing node, which the rule does not allow (--attach)",
                 ValueTexts.escaped(link.type()));
-    }
-
-    /** An entity is only a name, so a fact about it changes nothing that the memory had. */
-    private boolean isAboutOfNewFact(Link link, GraphView target) {
-        return link.type().equals("ABOUT")
-                && MemoryIndexes.isMemory(target.schema())
-                && List.of("Fact").equals(created.get(link.source()))
-                && RowViews.find(target, link.target())
-                        .filter(node -> OpenRow.of(node.values()).labels().contains("Entity"))
-                        .isPresent();
     }
 }

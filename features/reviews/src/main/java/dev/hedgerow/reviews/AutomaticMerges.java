@@ -1,14 +1,18 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Turns;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
 import dev.hedgerow.schema.Schema;
@@ -21,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /**
  * Merges a review that stays within the rule of its target branch. The checks run on the head into
@@ -224,17 +229,38 @@ public final class AutomaticMerges {
         long all = Math.max(rows, (effect.counts().total() - rows) / 2);
         // its merge would still move the merge base, and costs nothing of the rule's limits
         require(rows > 0, "It changes nothing");
-        // The rows are read only if they are few.
-        requireWithin(new Amount(all, 0), rule.perReview(), "by it");
-        var amount =
-                new Amount(
-                        all,
-                        core.preview(
-                                author,
-                                graph,
-                                () -> AllowedChanges.deletions(graph, merge, effect, rule)));
+        Amount amount = allowed(author, graph, merge, effect, rule, all);
         requireWithin(amount, rule.perReview(), "by it");
         return amount;
+    }
+
+    private Amount allowed(
+            Principal author,
+            Graph graph,
+            MergeRequest merge,
+            Effect effect,
+            Rule rule,
+            long rows) {
+        try (GraphView target = graph.view(new ViewAddress.Head(merge.into()), effect.into())) {
+            Optional<Function<List<ChangedRow>, Interpretation>> interpreter =
+                    Optional.of(reviews.interpreter())
+                            .filter(each -> each.appliesTo(target.schema()))
+                            .map(each ->
+                                    changed ->
+                                            each.interpret(
+                                                    changed,
+                                                    target,
+                                                    ReviewNotes.refused(core.store(), graph.id())));
+            // The rows are read only if they are few.
+            if (interpreter.isEmpty()
+                    || rows > ChangeInterpreter.ROWS_PER_ENTRY * rule.perReview().rows()) {
+                requireWithin(new Amount(rows, 0), rule.perReview(), "by it");
+            }
+            return core.preview(
+                    author,
+                    graph,
+                    () -> AllowedChanges.of(graph, merge, effect, rule, rows, interpreter));
+        }
     }
 
     private static void requireWithin(Amount amount, Amount limit, String subject) {

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,6 +47,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
      * @param rows nodes before relationships; only the samples if the review has no index of rows
      * @param samples how many of them are shown at once
      * @param values what {@link FoldedRows} says about the others
+     * @param entry what its rows mean, in place of title, samples and values
      */
     record Group(
             String id,
@@ -55,11 +57,29 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
             Optional<String> title,
             List<Row> rows,
             int samples,
-            List<String> values) {
-        /** The approximate heap of its texts. */
+            List<String> values,
+            Optional<ChangeInterpreter.Entry> entry) {
+        /** The approximate heap of its texts. Those of an entry are in its view too. */
         long bytes() {
             return 2L
-                    * Stream.concat(title.stream(), values.stream()).mapToInt(String::length).sum();
+                            * Stream.concat(title.stream(), values.stream())
+                                    .mapToInt(String::length)
+                                    .sum()
+                    + entry.map(each -> 4L * each.text().length()).orElse(0L);
+        }
+
+        /** Its id is that of its first row, so that this row is never left out alone. */
+        static Group of(ChangeInterpreter.Entry entry, List<Row> rows) {
+            return new Group(
+                    rows.getFirst().id(),
+                    entry.kind(),
+                    rows.size(),
+                    false,
+                    Optional.empty(),
+                    rows,
+                    0,
+                    List.of(),
+                    Optional.of(entry));
         }
     }
 
@@ -72,10 +92,33 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
     }
 
     /**
+     * The groups of the rows that the interpretation does not name, and then its entries.
+     *
      * @param hasRoom is asked for the bytes of each group
      * @return empty if there was no room
      */
-    Optional<List<Group>> of(List<Row> rows, LongPredicate hasRoom) {
+    Optional<List<Group>> of(
+            List<Row> rows, ChangeInterpreter.Interpretation meaning, LongPredicate hasRoom) {
+        Set<EntityKey> interpreted = meaning.rows();
+        Map<EntityKey, Row> byKey =
+                rows.stream()
+                        .filter(row -> interpreted.contains(row.key()))
+                        .collect(Collectors.toMap(Row::key, row -> row));
+        List<Group> entries =
+                meaning.entries().stream()
+                        .map(entry ->
+                                Group.of(
+                                        entry,
+                                        entry.rows().stream()
+                                                .map(key -> Objects.requireNonNull(byKey.get(key)))
+                                                .toList()))
+                        .toList();
+        return of(rows.stream().filter(row -> !interpreted.contains(row.key())).toList(), hasRoom)
+                .filter(_ -> entries.stream().allMatch(entry -> hasRoom.test(entry.bytes())))
+                .map(others -> Stream.concat(others.stream(), entries.stream()).toList());
+    }
+
+    private Optional<List<Group>> of(List<Row> rows, LongPredicate hasRoom) {
         var units = new LinkedHashMap<EntityKey, List<Row>>();
         rows.stream()
                 .filter(row -> !row.isEdge())
@@ -143,7 +186,8 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                         .map(ChangeGroups::with),
                 unit,
                 samples,
-                folded.lines(false));
+                folded.lines(false),
+                Optional.empty());
     }
 
     private Group many(Signature signature, List<List<Row>> units) {
@@ -169,7 +213,8 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                                 + (edges.isEmpty() ? "" : ", " + with(edges))),
                 Stream.concat(firsts.stream(), edges.stream()).toList(),
                 SAMPLES,
-                folded.lines(signature.kind() == Kind.UPDATED));
+                folded.lines(signature.kind() == Kind.UPDATED),
+                Optional.empty());
     }
 
     private void addRelationships(FoldedRows folded, List<Row> edges, Set<EntityKey> own) {
@@ -299,7 +344,8 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     Optional.of(title(kind, size, ValueTexts.escaped(type), rows.effects())),
                     shown,
                     shown.size(),
-                    rows.lines(kind == Kind.UPDATED));
+                    rows.lines(kind == Kind.UPDATED),
+                    Optional.empty());
         }
     }
 }

@@ -31,6 +31,8 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +40,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Takes rows out of a review, with a commit on its branch that returns them to the merge base. So
@@ -53,6 +57,7 @@ final class LeaveOuts {
     private static final int IDS_MAX = 1_000;
     private static final int PER_REVIEW_MAX = 200;
     private static final int SKIPPED_MAX = 5_000;
+    private static final int ERASED_MAX = 20;
 
     private final Core core;
     private final Events events;
@@ -81,17 +86,26 @@ final class LeaveOuts {
                         .auditedByItself());
     }
 
-    /** The rows that return to the base, and the first of them as text. */
+    /**
+     * The rows that return to the base, and the first of them as text.
+     *
+     * @param erased the nodes among them that are erased too
+     */
     private record Plan(
             Set<EntityKey> keys,
             boolean restores,
             long rows,
             long dependents,
             List<String> dependentLines,
-            List<String> lines) {
-        Trimmed result(Optional<CommitTimestamp> commit) {
+            List<String> lines,
+            List<EntityKey.NodeKey> erased) {
+        Trimmed result(Optional<CommitTimestamp> commit, List<String> erasures) {
             return new Trimmed(
-                    commit.map(CommitTimestamp::toString), rows, dependents, dependentLines);
+                    commit.map(CommitTimestamp::toString),
+                    rows,
+                    dependents,
+                    dependentLines,
+                    erasures);
         }
     }
 
@@ -114,6 +128,9 @@ final class LeaveOuts {
                                 review.into());
         core.authorizer().checkStorage(principal);
         validate(request);
+        if (request.erase().orElse(false)) {
+            var _ = core.authorizer().checkAllBranches(principal, "erase a fact", graph.entry());
+        }
         CommitTimestamp head = Parameters.commit(request.ifFrom());
 
         // the key only binds the request, whose repetition finds its note
@@ -131,6 +148,7 @@ final class LeaveOuts {
                     Optional.of(review.isStanding() ? request.ifFrom() : earlier.get().commit()),
                     earlier.get().rows(),
                     0,
+                    List.of(),
                     List.of());
         }
         var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
@@ -147,10 +165,10 @@ final class LeaveOuts {
                             if (!opened.source().commit().equals(head)) {
                                 throw MergeRules.unseenCommits(review, opened.source().commit());
                             }
-                            return plan(graph, review, base, opened, request.ids());
+                            return plan(graph, review, base, opened, request);
                         });
         if (plan.dependents() > 0 && !request.withDependents().orElse(false)) {
-            return plan.result(Optional.empty());
+            return plan.result(Optional.empty(), List.of());
         }
         return commit(principal, graph, review, base, request, plan, into);
     }
@@ -203,16 +221,8 @@ final class LeaveOuts {
         String id = review.id();
         String reason = request.reason().orElse("").strip();
         CommitTimestamp head = Parameters.commit(request.ifFrom());
-        var left =
-                new LeftOut(
-                        principal.actor(),
-                        core.environment().clock().instant(),
-                        "",
-                        reason,
-                        plan.rows(),
-                        plan.lines());
-        Map<String, String> subject =
-                Map.of("review", id, "from", review.from(), "into", review.into());
+
+        var erasures = new ArrayList<String>();
         BiConsumer<Transaction, CommitTimestamp> decision =
                 (tx, reverted) -> {
                     core.accessTokens().requireNotRevoked(tx, principal);
@@ -222,27 +232,59 @@ final class LeaveOuts {
                         now = plan.restores() ? now.movedTo(reverted) : skipping(now, plan.keys());
                     }
                     ReviewStore.put(tx, events, graph.id(), into.map(now::boundTo).orElse(now));
-                    ReviewNotes.putLeftOut(tx, graph.id(), id, left, digest(principal, request));
-                    ReviewNotes.putUnread(tx, graph.id(), review, StandingBranches.LEFT_OUT);
-                    ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
-                    events.emit(tx, graph.id(), EventType.REVIEW_TRIMMED, subject);
-                    new ReviewAudit(core).leftOut(tx, principal, graph, id, plan.rows(), head);
+                    record(tx, principal, graph, review, request, plan);
+                    erasures.clear();
+                    plan.erased()
+                            .forEach(node ->
+                                    erasures.add(
+                                            core.storage()
+                                                    .erase(tx, principal, graph.id().value(), node)
+                                                    .value()));
                 };
         var reverts =
                 new RowReverts(
                         core,
+                        events,
                         principal,
                         graph,
                         review,
                         ("Left out of " + id + "\n\n" + reason).strip());
-        if (!review.isStanding()) {
-            return plan.result(
-                    Optional.of(
-                            reverts.commit(base, head, plan.keys(), tx -> decision.accept(tx, head))
-                                    .orThrow()
-                                    .commit()));
-        }
-        return plan.result(Optional.of(atHead(reverts, plan, decision)));
+        CommitTimestamp read =
+                review.isStanding()
+                        ? atHead(reverts, plan, decision)
+                        : reverts.commit(base, head, plan.keys(), tx -> decision.accept(tx, head))
+                                .orThrow()
+                                .commit();
+        return plan.result(Optional.of(read), erasures);
+    }
+
+    private void record(
+            Transaction tx,
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            LeaveOut request,
+            Plan plan) {
+        String id = review.id();
+        var left =
+                new LeftOut(
+                        principal.actor(),
+                        core.environment().clock().instant(),
+                        "",
+                        request.reason().orElse("").strip(),
+                        plan.rows(),
+                        plan.lines());
+        ReviewNotes.putLeftOut(tx, graph.id(), id, left, digest(principal, request));
+        ReviewNotes.putUnread(tx, graph.id(), review, StandingBranches.LEFT_OUT);
+        ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
+        events.emit(
+                tx,
+                graph.id(),
+                EventType.REVIEW_TRIMMED,
+                Map.of("review", id, "from", review.from(), "into", review.into()));
+        new ReviewAudit(core)
+                .leftOut(
+                        tx, principal, graph, id, plan.rows(), Parameters.commit(request.ifFrom()));
     }
 
     /**
@@ -334,8 +376,8 @@ final class LeaveOuts {
             StoredReview review,
             ViewAddress at,
             ReviewChanges.Opened opened,
-            List<String> ids) {
-        List<Row> rows = opened.index().select(ids);
+            LeaveOut request) {
+        List<Row> rows = opened.index().select(request.ids());
         GraphView source = opened.source();
         try (GraphView base = graph.view(at)) {
             requireSameTypes(review, base, opened);
@@ -347,19 +389,17 @@ final class LeaveOuts {
                 addRelationships(keys, base, source);
                 keys.removeAll(review.part().orElseThrow().without());
             }
+            addImplied(keys, opened.index().implied(), graph, review, base, source);
             int selected = keys.size();
             addDependents(keys, base, source);
             review.part().ifPresent(part -> keys.removeAll(part.without()));
             requireSameMeaning(review, keys, base, source);
-            List<String> lines =
-                    RowReverts.lines(
-                            core,
-                            graph,
-                            Stream.concat(
-                                    keys.stream().limit(Math.min(selected, RowReverts.LINES_MAX)),
-                                    keys.stream().skip(selected).limit(RowReverts.LINES_MAX)),
-                            base,
-                            source);
+            Function<Stream<EntityKey>, List<String>> lines =
+                    some ->
+                            RowReverts.lines(
+                                    core, reviews.interpreter(), graph, some, base, source);
+            List<String> all = lines.apply(keys.stream());
+            List<String> dependents = lines.apply(keys.stream().skip(selected));
             int count = keys.size();
             boolean restores =
                     keys.stream().anyMatch(key -> ReviewIndex.between(key, base, base).isPresent());
@@ -372,13 +412,79 @@ final class LeaveOuts {
                     restores,
                     count,
                     count - selected,
-                    lines.subList(
-                            Math.max(
-                                    0,
-                                    lines.size()
-                                            - Math.min(count - selected, RowReverts.LINES_MAX)),
-                            lines.size()),
-                    lines.stream().limit(RowReverts.LINES_MAX).toList());
+                    dependents,
+                    all,
+                    request.erase().orElse(false)
+                            ? erasable(graph, review, opened.index(), request.ids())
+                            : List.of());
+        }
+    }
+
+    /** An erasure of what the target has had would reach what others have reviewed. */
+    private static List<EntityKey.NodeKey> erasable(
+            Graph graph, StoredReview review, ReviewIndex index, List<String> ids) {
+        if (ids.size() > ERASED_MAX) {
+            throw Call.invalid("One request erases at most %d facts".formatted(ERASED_MAX));
+        }
+        var nodes = new ArrayList<EntityKey.NodeKey>();
+        for (String id : new LinkedHashSet<>(ids)) {
+            nodes.add(
+                    index.groups().stream()
+                            .filter(group -> group.id().equals(id))
+                            .flatMap(group -> group.entry().stream())
+                            .filter(entry -> entry.view().erasable())
+                            .map(entry -> (EntityKey.NodeKey) entry.rows().getFirst())
+                            .filter(node ->
+                                    graph.history(review.into(), node, Optional.empty(), 1)
+                                            .isEmpty())
+                            .findFirst()
+                            .orElseThrow(() ->
+                                    HedgerowException.of(
+                                            Failure.WRONG_STATE,
+                                            "Nothing was left out: %s is not a fact that %s has never had. Leave it out without erasing it"
+                                                    .formatted(id, review.into()))));
+        }
+        return nodes;
+    }
+
+    /**
+     * An implied node returns with any of its relationships. A new one goes with the last, unless
+     * the branch has a later one.
+     */
+    private static void addImplied(
+            Set<EntityKey> keys,
+            Set<EntityKey> implied,
+            Graph graph,
+            StoredReview review,
+            GraphView base,
+            GraphView source) {
+        if (implied.isEmpty()) {
+            return;
+        }
+        EdgeType relationships = base.schema().edges().getFirst();
+        Set<EntityKey> gone = new HashSet<>(keys);
+        review.part().ifPresent(part -> gone.addAll(part.without()));
+        List<EntityKey.NodeKey> ends =
+                keys.stream()
+                        .filter(EntityKey.EdgeKey.class::isInstance)
+                        .flatMap(key -> ReviewIndex.between(key, base, source).stream())
+                        .flatMap(change -> ChangedRow.of(change).nodes().stream())
+                        .filter(implied::contains)
+                        .distinct()
+                        .toList();
+        try (GraphView head = graph.view(new ViewAddress.Head(review.from()))) {
+            for (EntityKey.NodeKey node : ends) {
+                if (RowViews.find(base, node).isPresent()
+                        || Stream.of(source, head)
+                                .flatMap(view ->
+                                        Stream.of(
+                                                view.outgoing(node, relationships),
+                                                view.incoming(node, relationships)))
+                                .flatMap(edges -> StreamSupport.stream(edges.spliterator(), false))
+                                .allMatch(edge -> gone.contains(edge.entity()))) {
+                    keys.add(node);
+                }
+            }
         }
     }
 
@@ -432,8 +538,8 @@ final class LeaveOuts {
     }
 
     /**
-     * A fact is left out with its relationships: a new one takes them along, and one that returns
-     * is about the same entities as before.
+     * A node of a standing branch is left out with its outgoing relationships: a new one takes them
+     * along, and one that returns has the same as before.
      */
     private static void addRelationships(Set<EntityKey> keys, GraphView base, GraphView source) {
         EdgeType relationships = base.schema().edges().getFirst();

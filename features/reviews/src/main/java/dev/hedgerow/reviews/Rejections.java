@@ -9,11 +9,9 @@ import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowViews;
-import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.reviews.StoredReview.End;
@@ -33,7 +31,7 @@ import java.util.stream.Stream;
  * Rejects the review of a standing branch. The branch outlives its review, so the rows of the
  * review return to the versions of the target, in the transaction that closes it.
  */
-record Rejections(Core core, Events events) {
+record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
     /**
      * Rejects a review. Returns false, and does nothing, for an ordinary review and for an agent
      * that may not merge and withdraws its own.
@@ -85,6 +83,7 @@ record Rejections(Core core, Events events) {
         var _ =
                 new RowReverts(
                                 core,
+                                events,
                                 principal,
                                 graph,
                                 review,
@@ -122,36 +121,21 @@ record Rejections(Core core, Events events) {
                 GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
             List<EntityKey> shown =
                     changed.stream()
-                            .filter(key -> !content(target, key).equals(content(source, key)))
+                            .filter(key ->
+                                    !RowReverts.content(target, key)
+                                            .equals(RowReverts.content(source, key)))
                             .toList();
             Stream<EntityKey> first =
                     shown.stream()
-                            .sorted(Comparator.comparing(EntityKey.EdgeKey.class::isInstance))
-                            .limit(RowReverts.LINES_MAX);
+                            .sorted(Comparator.comparing(EntityKey.EdgeKey.class::isInstance));
             return new LeftOut(
                     end.actor(),
                     end.at(),
                     "",
                     end.reason(),
                     shown.size(),
-                    RowReverts.lines(core, graph, first, target, source));
+                    RowReverts.lines(core, interpreter, graph, first, target, source));
         }
-    }
-
-    /**
-     * An entity that the target has got from another agent is no change, whatever its incarnation.
-     */
-    private static Optional<?> content(GraphView view, EntityKey key) {
-        return (switch (key) {
-                    case EntityKey.NodeKey node -> RowViews.find(view, node).map(Node::values);
-                    case EntityKey.EdgeKey edge -> RowViews.find(view, edge).map(Edge::values);
-                })
-                .map(values ->
-                        List.of(OpenRow.NODE, OpenRow.RELATIONSHIP).contains(key.type())
-                                ? List.of(
-                                        OpenRow.of(values).labels(),
-                                        OpenRow.of(values).properties())
-                                : values);
     }
 
     /**

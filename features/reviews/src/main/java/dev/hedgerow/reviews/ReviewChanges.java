@@ -7,6 +7,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewGroupsRequest;
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
@@ -84,7 +85,8 @@ final class ReviewChanges {
             CommitTimestamp into,
             Map<String, Resolution> decisions,
             Optional<MergeRequest.Part> part,
-            Map<String, String> captions) {}
+            Map<String, String> captions,
+            Optional<Key> lastRefusal) {}
 
     /** An index with the views from which its rows are read. */
     record Opened(ReviewIndex index, GraphView target, GraphView source) {
@@ -145,7 +147,10 @@ final class ReviewChanges {
                             target.commit(),
                             merge.resolutions(),
                             merge.part(),
-                            captions);
+                            captions,
+                            isInterpreted(target, source)
+                                    ? ReviewNotes.lastRefusal(core.store(), graph.id())
+                                    : Optional.empty());
             long rows = reviews.effects().knownRows(graph, review, version.from(), version.into());
             Supplier<ReviewIndex> build =
                     () ->
@@ -158,11 +163,22 @@ final class ReviewChanges {
                                             source,
                                             captions,
                                             new Namesakes(core.queries(), principal, graph, target),
+                                            reviews.interpreter(),
+                                            version.lastRefusal()
+                                                    .map(_ ->
+                                                            ReviewNotes.refused(
+                                                                    core.store(), graph.id()))
+                                                    .orElse(List.of()),
                                             CACHE_BYTES);
             ReviewIndex index = turns.take(version, () -> cached(principal, graph, version, build));
             return core.preview(
                     principal, graph, () -> work.apply(new Opened(index, target, source)));
         }
+    }
+
+    private boolean isInterpreted(GraphView target, GraphView source) {
+        return reviews.interpreter().appliesTo(target.schema())
+                || reviews.interpreter().appliesTo(source.schema());
     }
 
     private ReviewIndex cached(
@@ -358,7 +374,7 @@ final class ReviewChanges {
                 graph,
                 request.review(),
                 request.intoCommit(),
-                (opened, _) -> {
+                (opened, merge) -> {
                     ReviewIndex index = opened.index();
                     List<ChangeGroups.Group> all = index.groups();
                     int place = request.page().after().map(id -> 1 + place(all, id)).orElse(0);
@@ -375,7 +391,15 @@ final class ReviewChanges {
                                     && groups.size() < request.page().limit()
                                     && bytes < PAGE_BYTES; ) {
                         ChangeGroups.Group next = rest.next();
-                        groups.add(view(opened, next));
+                        groups.add(
+                                next.entry()
+                                        .map(entry ->
+                                                view(
+                                                        next,
+                                                        entry,
+                                                        offersErasure(
+                                                                principal, graph, merge, entry)))
+                                        .orElseGet(() -> view(opened, next)));
                         bytes +=
                                 2 * next.bytes()
                                         + groups.getLast().samples().stream()
@@ -411,6 +435,31 @@ final class ReviewChanges {
                                 "The review has changed since the page before: read it from the beginning"));
     }
 
+    /**
+     * The target can have had a new row that a revert or a decision brings back. Only the erasure
+     * itself searches the history for that.
+     */
+    private static boolean offersErasure(
+            Principal principal, Graph graph, MergeRequest merge, ChangeInterpreter.Entry entry) {
+        return Authorizer.administersAllBranches(principal, graph.entry())
+                && merge.part().isPresent()
+                && !merge.resolutions().containsKey(entry.rows().getFirst().toString());
+    }
+
+    private static ChangeView.Group view(
+            ChangeGroups.Group group, ChangeInterpreter.Entry entry, boolean offersErasure) {
+        return new ChangeView.Group(
+                group.id(),
+                RowViews.op(group.kind()),
+                group.size(),
+                false,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                entry.text(),
+                Optional.of(offersErasure ? entry.view() : entry.view().unerasable()));
+    }
+
     private static ChangeView.Group view(Opened opened, ChangeGroups.Group group) {
         List<History.Change> shown =
                 group.rows().stream()
@@ -443,7 +492,8 @@ final class ReviewChanges {
                 group.title(),
                 shown,
                 group.values(),
-                String.join("\n    ", lines));
+                String.join("\n    ", lines),
+                Optional.empty());
     }
 
     private static History.Change withoutVectors(History.Change change) {

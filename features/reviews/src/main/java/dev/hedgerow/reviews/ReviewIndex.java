@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -37,12 +38,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param preview lists no changes
  * @param rows in the order of their positions; empty if there are too many for the memory
+ * @param implied see {@link ChangeInterpreter.Interpretation}
  * @param bytes its approximate heap
  */
 record ReviewIndex(
         MergePreview preview,
         Optional<List<Row>> rows,
         List<ChangeGroups.Group> groups,
+        Set<EntityKey> implied,
         Captions captions,
         Map<String, Counts> summary,
         long bytes) {
@@ -133,12 +136,21 @@ record ReviewIndex(
             GraphView source,
             Map<String, String> naming,
             Captions.Census census,
+            ChangeInterpreter interpreter,
+            List<String> refused,
             long bytesMax) {
         var collector = new Collector(target, source, new Captions(naming), bytesMax);
         Optional<ReviewIndex> index;
         try {
             var page = MergePreview.Page.visiting(collector);
-            index = indexed(graph.previewMerge(merge, page, target.commit()), collector, census);
+            MergePreview preview = graph.previewMerge(merge, page, target.commit());
+            // The first review of a graph can bring the rules by which it is interpreted.
+            ChangeInterpreter.Interpretation meaning =
+                    interpreter.appliesTo(target.schema())
+                                    || interpreter.appliesTo(preview.schema())
+                            ? collector.interpret(interpreter, refused)
+                            : ChangeInterpreter.Interpretation.NONE;
+            index = indexed(preview, collector, census, meaning);
         } catch (Full _) {
             index = Optional.empty();
         }
@@ -159,7 +171,10 @@ record ReviewIndex(
 
     /** Empty if the groups are too large, or if ids are ambiguous. */
     private static Optional<ReviewIndex> indexed(
-            MergePreview preview, Collector collector, Captions.Census census) {
+            MergePreview preview,
+            Collector collector,
+            Captions.Census census,
+            ChangeInterpreter.Interpretation meaning) {
         List<Row> rows = List.copyOf(collector.rows.values());
         var tally = new dev.hedgerow.graph.Counts.Tally();
         rows.forEach(row -> tally.add(row.label(), row.kind()));
@@ -176,13 +191,14 @@ record ReviewIndex(
                         .complete(List.of(collector.target, collector.source))
                         .distinguish(census);
         return new ChangeGroups(captions, row -> row.read(collector.target, collector.source))
-                .of(rows, collector::reserve)
+                .of(rows, meaning, collector::reserve)
                 .filter(groups -> haveDistinctIds(rows, groups))
                 .map(groups ->
                         new ReviewIndex(
                                 preview,
                                 Optional.of(rows),
                                 groups,
+                                meaning.implied(),
                                 captions,
                                 summary,
                                 collector.reserved + ROW_BYTES));
@@ -222,7 +238,8 @@ record ReviewIndex(
                                 .flatMap(group -> group.rows().stream())
                                 .mapToLong(row -> ROW_BYTES + 2 * row.bytes())
                                 .sum();
-        return new ReviewIndex(preview, Optional.empty(), groups, captions, summary, bytes);
+        return new ReviewIndex(
+                preview, Optional.empty(), groups, Set.of(), captions, summary, bytes);
     }
 
     private static final class Collector implements MergePreview.Visitor {
@@ -267,6 +284,23 @@ record ReviewIndex(
             }
             captions.add(row);
             rows.put(position, indexed);
+        }
+
+        /** An interpreter holds the values of all rows at once, so they must fit too. */
+        private ChangeInterpreter.Interpretation interpret(
+                ChangeInterpreter interpreter, List<String> refused) {
+            long values = 2 * rows.values().stream().mapToLong(Row::bytes).sum();
+            if (values > bytesMax) {
+                return ChangeInterpreter.Interpretation.NONE;
+            }
+            ResourceAccount.current().reserve(values);
+            ChangeInterpreter.Interpretation meaning =
+                    interpreter.interpret(
+                            rows.values().stream().map(row -> row.read(target, source)).toList(),
+                            target,
+                            refused);
+            ResourceAccount.current().release(values);
+            return meaning;
         }
 
         private String shared(String text) {

@@ -11,11 +11,13 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -53,6 +55,7 @@ final class ReviewNotes {
 
     private static final List<String> KINDS =
             List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS, TURN, UNREAD);
+    private static final int REFUSALS_MAX = 200;
     private static final int REASON = 2;
     private static final int LINES = 4;
     private static final String ERASED = "[erased]";
@@ -181,6 +184,26 @@ final class ReviewNotes {
                 .filter(row -> row.tuple().string(5).equals(request))
                 .findFirst()
                 .map(ReviewNotes::leftOut);
+    }
+
+    /** The lines of what was left out of the newest reviews of a graph, or rejected with them. */
+    static List<String> refused(Store store, GraphId graph) {
+        return refusals(store, graph).stream()
+                .flatMap(row -> leftOut(row).changes().stream())
+                .toList();
+    }
+
+    /** Changes whenever {@link #refused} does, except by an erasure. */
+    static Optional<Key> lastRefusal(Store store, GraphId graph) {
+        return refusals(store, graph).stream()
+                .map(Reader.Entry::key)
+                .max(Comparator.comparing(key -> key.tuple().stamp(3)));
+    }
+
+    private static List<Reader.Entry> refusals(Store store, GraphId graph) {
+        try (var now = store.snapshot()) {
+            return now.scan(keys(LEFT_OUT, graph), REFUSALS_MAX, Reader.Direction.DESCENDING);
+        }
     }
 
     /** The oldest first. */

@@ -60,9 +60,11 @@ public final class ReviewResource {
     private final ReviewEffects effects;
     private final Approvals approvals;
     private final ReviewAudit audit;
+    private final ChangeInterpreter interpreter;
 
-    ReviewResource(Core core, Checks checks, Events events) {
+    ReviewResource(Core core, Checks checks, Events events, ChangeInterpreter interpreter) {
         this.core = core;
+        this.interpreter = interpreter;
         this.approvals = new Approvals(core);
         this.audit = new ReviewAudit(core);
         this.authorizer = core.authorizer();
@@ -466,6 +468,10 @@ public final class ReviewResource {
                                     });
                             return id;
                         });
+    }
+
+    ChangeInterpreter interpreter() {
+        return interpreter;
     }
 
     ReviewEffects effects() {

@@ -9,7 +9,6 @@ import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.reviews.imports.ImportResource;
-import dev.hedgerow.reviews.memory.MemoryResource;
 import dev.hedgerow.reviews.releases.LockResource;
 import dev.hedgerow.reviews.releases.ReleaseResource;
 import dev.hedgerow.reviews.stored.StoredQueryResource;
@@ -17,10 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Merges, reviews, stored queries and checks, releases, imports that end in a review, and the
- * memories of agents.
- */
+/** Merges, reviews, stored queries and checks, releases, and imports that end in a review. */
 public final class Reviews implements Feature {
     private final Checks checks;
     private final ReviewResource reviews;
@@ -28,14 +24,15 @@ public final class Reviews implements Feature {
     private final ReviewPart part;
     private final BranchExpiry expiry;
     private final AutomaticMerges automatic;
+    private final StandingBranches standing;
     private final List<Route> routes;
 
     /**
      * @param uploads for the files of imports; empty when the node starts
      */
-    public Reviews(Core core, Events events, Path uploads) {
+    public Reviews(Core core, Events events, Path uploads, ChangeInterpreter interpreter) {
         checks = new Checks(core.queries(), core.authorizer());
-        reviews = new ReviewResource(core, checks, events);
+        reviews = new ReviewResource(core, checks, events, interpreter);
         promotions = new Promotions(core, checks);
         var changes = new ReviewChanges(core, reviews);
         part = new ReviewPart(core, events, changes);
@@ -44,6 +41,7 @@ public final class Reviews implements Feature {
         core.actions().add("promote", promotions, promotions::request);
         var merges = new MergeResource(core, reviews, checks);
         automatic = new AutomaticMerges(core, reviews, merges);
+        standing = new StandingBranches(core, events, reviews, automatic);
         core.databases()
                 .include((principal, graph) ->
                         new TokenVersions(core, reviews, merges, automatic, principal, graph));
@@ -51,12 +49,8 @@ public final class Reviews implements Feature {
                 Feature.join(
                         Stream.of(
                                 merges.routes(),
-                                reviews.routes(automatic, new Rejections(core, events)),
-                                new MemoryResource(
-                                                core,
-                                                new StandingBranches(
-                                                        core, events, reviews, automatic))
-                                        .routes(),
+                                reviews.routes(
+                                        automatic, new Rejections(core, events, interpreter)),
                                 changes.routes(),
                                 new LeaveOuts(core, events, reviews, changes).routes(),
                                 new ReviewConflicts(core, reviews).routes(),
@@ -87,6 +81,10 @@ public final class Reviews implements Feature {
 
     public AutomaticMerges automatic() {
         return automatic;
+    }
+
+    public StandingBranches standing() {
+        return standing;
     }
 
     public BranchExpiry expiry() {

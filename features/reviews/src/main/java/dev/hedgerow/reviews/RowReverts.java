@@ -4,20 +4,22 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeRequest.RevertTo;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.reviews.memory.MemoryReviews;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -35,8 +37,14 @@ import java.util.stream.Stream;
  * @param message of the commit
  */
 record RowReverts(
-        Core core, Principal principal, Graph graph, StoredReview review, String message) {
-    static final int LINES_MAX = 100;
+        Core core,
+        Events events,
+        Principal principal,
+        Graph graph,
+        StoredReview review,
+        String message) {
+    private static final int LINES_MAX = 100;
+    private static final int INTERPRETED_MAX = 1_000;
     private static final int LINE_MAX = 400;
     private static final int ATTEMPTS = 10;
 
@@ -53,7 +61,7 @@ record RowReverts(
                         to,
                         Optional.of(head),
                         message,
-                        principal.actor() + MemoryReviews.AS_REVIEWER,
+                        principal.actor() + StandingBranches.AS_REVIEWER,
                         Optional.empty(),
                         Optional.of(keys),
                         inCommit);
@@ -79,6 +87,7 @@ record RowReverts(
      *     if the agent has reverted the rows itself. It gets the new head, which can be {@link
      *     StoredReview#THIS_COMMIT}.
      * @return the new head
+     * @throws HedgerowException PRECONDITION_FAILED if the agent has changed one of the nodes again
      */
     CommitTimestamp atHead(
             BiFunction<GraphView, GraphView, Set<EntityKey>> rows,
@@ -88,11 +97,13 @@ record RowReverts(
             try (GraphView branch = graph.view(new ViewAddress.Head(review.from()));
                     GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
                 CommitTimestamp head = branch.commit();
+                Set<EntityKey> keys = rows.apply(target, branch);
+                requireAsProposed(keys, target, branch);
                 WriteOutcome outcome =
                         commit(
                                 target.address(),
                                 head,
-                                rows.apply(target, branch),
+                                keys,
                                 tx -> decision.accept(tx, StoredReview.THIS_COMMIT));
                 if (!(outcome instanceof WriteOutcome.Conflict)
                         && (!outcome.orThrow().commit().equals(head)
@@ -107,6 +118,53 @@ record RowReverts(
                         .formatted(review.from(), ATTEMPTS));
     }
 
+    /**
+     * The revert of a node would also undo a later change, which the reviewer has not read. So the
+     * review moves to the head instead.
+     */
+    private void requireAsProposed(Set<EntityKey> keys, GraphView target, GraphView branch) {
+        try (GraphView proposed =
+                graph.view(new ViewAddress.AtTimestamp(review.from(), review.commit()))) {
+            if (keys.stream()
+                    .noneMatch(key ->
+                            key instanceof EntityKey.NodeKey
+                                    && content(proposed, key).isPresent()
+                                    && !content(branch, key).equals(content(proposed, key))
+                                    && !content(branch, key).equals(content(target, key)))) {
+                return;
+            }
+        }
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            StoredReview moved =
+                                    StandingBranches.requireSame(tx, graph, review)
+                                            .movedTo(branch.commit());
+                            ReviewStore.put(tx, events, graph.id(), moved);
+                            return moved;
+                        });
+        throw HedgerowException.of(
+                Failure.PRECONDITION_FAILED,
+                "%s has changed this again since it was proposed, so nothing was undone. The review %s has the new version now: read it again"
+                        .formatted(review.from(), review.id()));
+    }
+
+    /**
+     * An entity that the target has got from another agent is no change, whatever its incarnation.
+     */
+    static Optional<?> content(GraphView view, EntityKey key) {
+        return (switch (key) {
+                    case EntityKey.NodeKey node -> RowViews.find(view, node).map(Node::values);
+                    case EntityKey.EdgeKey edge -> RowViews.find(view, edge).map(Edge::values);
+                })
+                .map(values ->
+                        List.of(OpenRow.NODE, OpenRow.RELATIONSHIP).contains(key.type())
+                                ? List.of(
+                                        OpenRow.of(values).labels(),
+                                        OpenRow.of(values).properties())
+                                : values);
+    }
+
     private boolean decideAt(CommitTimestamp head, Consumer<Transaction> decision) {
         return core.store()
                 .transact(tx -> {
@@ -118,18 +176,38 @@ record RowReverts(
                 });
     }
 
-    /** The changes of rows between two states, a line each. */
+    /** The first changes between two states: a line for each entry, and for each other row. */
     static List<String> lines(
-            Core core, Graph graph, Stream<EntityKey> keys, GraphView before, GraphView after) {
-        var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
-        List<ChangedRow> rows =
-                keys.flatMap(key -> ReviewIndex.between(key, before, after).stream())
+            Core core,
+            ChangeInterpreter interpreter,
+            Graph graph,
+            Stream<EntityKey> keys,
+            GraphView before,
+            GraphView after) {
+        boolean isInterpreted =
+                interpreter.appliesTo(before.schema()) || interpreter.appliesTo(after.schema());
+        List<ChangedRow> all =
+                keys.limit(isInterpreted ? INTERPRETED_MAX : LINES_MAX)
+                        .flatMap(key -> ReviewIndex.between(key, before, after).stream())
                         .map(ChangedRow::of)
                         .toList();
+        ChangeInterpreter.Interpretation meaning =
+                isInterpreted
+                        ? interpreter.interpret(all, before, List.of())
+                        : ChangeInterpreter.Interpretation.NONE;
+        Set<EntityKey> interpreted = meaning.rows();
+        List<ChangedRow> rows =
+                all.stream().filter(row -> !interpreted.contains(row.change().key())).toList();
+        var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
         rows.forEach(captions::add);
         var _ = captions.complete(List.of(after, before));
-        return rows.stream()
-                .map(row -> Excerpts.cut(RowViews.change(row, captions).line(), LINE_MAX))
+        return Stream.concat(
+                        meaning.entries().stream().map(ChangeInterpreter.Entry::line),
+                        rows.stream()
+                                .map(row ->
+                                        Excerpts.cut(
+                                                RowViews.change(row, captions).line(), LINE_MAX)))
+                .limit(LINES_MAX)
                 .toList();
     }
 

@@ -8,35 +8,27 @@ import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.MergeConflict;
-import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.MergeRequest.Resolution;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.StoredReview.State;
-import dev.hedgerow.reviews.memory.MemoryReviews;
-import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The branches on which agents keep their memories (decision 0121). A standing branch follows
  * {@code main}, and its agent goes on writing while a review is open. So its review covers it only
  * up to the proposed commit.
  */
-final class StandingBranches implements MemoryReviews {
+public final class StandingBranches {
+    /** Ends the actor of the commits with which a reviewer reverts rows. */
+    public static final String AS_REVIEWER = " as reviewer";
 
     static final String LEFT_OUT = "left-out";
     static final String REJECTED = "rejected";
@@ -56,88 +48,30 @@ final class StandingBranches implements MemoryReviews {
         this.automatic = automatic;
     }
 
-    @Override
-    public Optional<QueryRequest.Merged> follow(Principal principal, Graph graph, String branch) {
-        if (graph.missingCommits(branch, Branch.MAIN) == 0) {
-            return Optional.empty();
-        }
-        MergeRequest merge = MergeRequest.of(Branch.MAIN, branch, principal.actor());
-        var resolutions = new HashMap<String, Resolution>();
-        try {
-            if (merge(principal, graph, merge)) {
-                return Optional.empty();
-            }
-            var conflicts =
-                    new MergePreview.Page(
-                            Difference.Selection.first(0),
-                            MergeConflict.LISTED_MAX,
-                            Optional.empty());
-            resolutions.putAll(
-                    joins(
-                            core.preview(
-                                            principal,
-                                            graph,
-                                            () -> graph.previewMerge(merge, conflicts))
-                                    .conflicts()));
-        } catch (HedgerowException _) {
-            // A read goes on with the preview, and a write meets the same obstacle with its own
-            // error.
-        }
-        return Optional.of(new QueryRequest.Merged(Branch.MAIN, Optional.of(resolutions)));
+    /** The number of reviews that wait for a reviewer, up to a limit. */
+    public int countOpen(Graph graph, int limit) {
+        return read(now ->
+                        ReviewStore.list(
+                                now, graph.id(), Optional.of(State.OPEN), Optional.empty(), limit))
+                .reviews()
+                .size();
     }
 
-    private boolean merge(Principal principal, Graph graph, MergeRequest merge) {
-        var _ = core.authorizer().commit(principal, "merge", graph.id().value(), merge.into());
-        MergeRequest request =
-                merge.inCommit(core.authorizer().guard(principal, graph, merge.into()).ofMerge());
-        MergeOutcome outcome =
-                core.engine()
-                        .merge(principal.origin(), principal.account(), graph, request, _ -> {});
-        if (outcome instanceof MergeOutcome.Conflicts(var conflicts, _)
-                && merge.resolutions().isEmpty()
-                && !joins(conflicts).isEmpty()) {
-            return merge(principal, graph, merge.resolving(joins(conflicts)));
-        }
-        return outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate;
-    }
-
-    /**
-     * An entity of a memory is its name, so one that was forgotten and mentioned again is no other
-     * entity. A writer can choose an id and an identity, so only equal names are joined.
-     */
-    private static Map<String, Resolution> joins(List<MergeConflict> conflicts) {
-        return conflicts.stream()
-                .filter(each ->
-                        each.kind() == MergeConflict.Kind.ID_COLLISION
-                                && entity(each.ours()).isPresent()
-                                && entity(each.ours()).equals(entity(each.theirs())))
-                .collect(
-                        Collectors.toMap(
-                                MergeConflict::id,
-                                each ->
-                                        new Resolution.Decision(
-                                                each.digest(), new Resolution.Theirs())));
-    }
-
-    /** The name of the entity on one side of a conflict. */
-    private static Optional<Object> entity(MergeConflict.Side side) {
-        return side.value() instanceof Node node
-                        && OpenRow.of(node.values()).labels().contains("Entity")
-                ? Optional.ofNullable(OpenRow.of(node.values()).properties().get("name"))
-                : Optional.empty();
-    }
-
-    @Override
+    /** Whether a review of the branch waits for a reviewer. */
     public boolean isProposed(Graph graph, String branch) {
         return reviews.findOpen(graph, branch, Branch.MAIN)
                 .filter(review -> review.state() == State.OPEN)
                 .isPresent();
     }
 
-    @Override
+    /**
+     * Opens the review of the branch, or moves it to the head if the branch has anything new. A
+     * review that would change nothing any more is withdrawn.
+     *
+     * @param message if empty, the review keeps its message
+     */
     public Proposal propose(
             Principal principal, Graph graph, String branch, Optional<String> message) {
-        var _ = follow(principal, graph, branch);
         Optional<StoredReview> open = reviews.findOpen(graph, branch, Branch.MAIN);
         MergePreview whole =
                 preview(
@@ -222,7 +156,10 @@ final class StandingBranches implements MemoryReviews {
                         });
     }
 
-    @Override
+    /**
+     * Returns the oldest decisions that the agent of the branch has not been told, and forgets
+     * them.
+     */
     public List<Notice> takeNotices(Graph graph, String branch) {
         Function<Reader, List<Reader.Entry>> unread =
                 reader ->

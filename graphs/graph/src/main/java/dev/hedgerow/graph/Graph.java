@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One graph: writes, branches, merges, history and views. Instances are thread-safe and cheap to
@@ -540,12 +542,25 @@ public final class Graph {
     }
 
     /**
-     * Finds the commits that gave nodes their present values, through merges into the branches
-     * where they were written. The result lacks the nodes that the view does not have.
+     * Finds the commits that gave a part of some nodes its present value, through merges into the
+     * branches where it was written. The result lacks the nodes that have no such part in the view.
+     *
+     * @param part of a row's values by number; null if the row lacks it
      */
     public Map<EntityKey.NodeKey, Commit> origins(
-            ViewAddress address, List<EntityKey.NodeKey> nodes) {
-        return ValueOrigins.ofNodes(graphContext, address, nodes);
+            ViewAddress address,
+            List<EntityKey.NodeKey> nodes,
+            Function<Map<Integer, Object>, @Nullable Object> part) {
+        return ValueOrigins.ofNodes(
+                graphContext, address, nodes, row -> row == null ? null : part.apply(row));
+    }
+
+    /**
+     * The nodes that the last commits of a view have inserted or updated, those of the newest
+     * commit first. It reads at most {@code limit} commits and changes.
+     */
+    public List<EntityKey.NodeKey> lastWritten(ViewAddress address, int limit) {
+        return history.lastWritten(address, limit);
     }
 
     /**

@@ -237,7 +237,7 @@ final class BranchTreeTest {
         assertThat(
                         new Graphs(test.store, Environment.system())
                                 .open(graph.id())
-                                .origins(ViewAddress.MAIN, List.of(ANN))
+                                .origins(ViewAddress.MAIN, List.of(ANN), row -> row)
                                 .get(ANN))
                 .extracting(Commit::id)
                 .isEqualTo(written);

@@ -57,7 +57,7 @@ class SchemaPlanningCostTest {
                 test.store.transact(tx ->
                         cold.changeSchema(
                                 reads.counting(tx), branch, schema, Optional.empty(), "ann"));
-        return reads.take() + test.store.takeReads();
+        return (long) reads.take() + test.store.takeReads();
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *     agree on it.
  * @param isOfNodes whether {@code label} is a label, or else a relationship type
  * @param argument the allowed {@linkplain OpenValues#type types} with {@code " | "} between them,
- *     or the policy in small letters; else empty
+ *     the policy in small letters, or {@code with} and a {@link #leader}; else empty
  * @param options of a full-text or vector index
  */
 public record LabelRule(
@@ -27,6 +27,7 @@ public record LabelRule(
         String argument,
         IndexOptions options) {
     private static final int HASH_CHARACTERS = 8;
+    private static final String WITH = "with ";
 
     /** A rule that is no search index. */
     public LabelRule(
@@ -104,6 +105,20 @@ public record LabelRule(
         public String toString() {
             return words;
         }
+    }
+
+    /** The merge policy by which a property takes the side that a merge takes for another. */
+    public static LabelRule mergeWith(
+            boolean isOfNodes, String label, String property, String leader) {
+        return new LabelRule(
+                "", Kind.MERGE_POLICY, isOfNodes, label, List.of(property), WITH + leader);
+    }
+
+    /** The property whose side wins, if this is a policy of {@link #mergeWith}. */
+    public Optional<String> leader() {
+        return kind == Kind.MERGE_POLICY && argument.startsWith(WITH)
+                ? Optional.of(argument.substring(WITH.length()))
+                : Optional.empty();
     }
 
     /** The same rule with another name; empty for the default. */

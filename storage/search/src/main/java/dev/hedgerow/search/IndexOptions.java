@@ -73,6 +73,11 @@ public record IndexOptions(
         return Analyzers.names();
     }
 
+    /** The distinct terms that an analyzer makes of a text. */
+    public static Set<String> terms(String analyzer, String text) {
+        return Analyzers.terms(analyzer, text);
+    }
+
     /** The words that an analyzer leaves out, sorted. */
     public static List<String> stopWords(String analyzer) {
         return Analyzers.stopWords(analyzer);

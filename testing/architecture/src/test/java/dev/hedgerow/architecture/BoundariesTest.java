@@ -93,6 +93,7 @@ final class BoundariesTest {
                             "dev.hedgerow.database..",
                             "dev.hedgerow.core..",
                             "dev.hedgerow.reviews..",
+                            "dev.hedgerow.memory..",
                             "dev.hedgerow.dynamodb..")
                     .should()
                     .callMethod(Set.class, "copyOf", Collection.class)

@@ -122,6 +122,20 @@ final class ModulesTest {
                                     "api",
                                     "core")),
                     Map.entry(
+                            "memory",
+                            Set.of(
+                                    "kernel",
+                                    "store",
+                                    "search",
+                                    "schema",
+                                    "graph",
+                                    "cypher",
+                                    "query",
+                                    "database",
+                                    "api",
+                                    "core",
+                                    "reviews")),
+                    Map.entry(
                             "sources",
                             Set.of(
                                     "kernel",
@@ -239,6 +253,7 @@ final class ModulesTest {
                                     "api",
                                     "core",
                                     "reviews",
+                                    "memory",
                                     "sources",
                                     "archives",
                                     "automation",

@@ -294,7 +294,12 @@ public final class ReviewCommands implements PlainCommand.Group {
         return new ReviewChangeList(session, graphAddress.graph(), id)
                 .leaveOut(
                         new Review.LeaveOut(
-                                ids, ifFrom, ifDecisions, reason, Optional.of(withDependents)));
+                                ids,
+                                ifFrom,
+                                ifDecisions,
+                                reason,
+                                Optional.of(withDependents),
+                                Optional.empty()));
     }
 
     @Command(name = "resolve", description = "Decide about conflicts of a review")

@@ -109,7 +109,8 @@ final class AgentScript {
                         review.commit(),
                         review.effect().map(Review.Effect::decisions),
                         Optional.of("Never store card numbers"),
-                        Optional.of(true));
+                        Optional.of(true),
+                        Optional.empty());
         Optional<String> rest =
                 person.call(
                                 ReviewEndpoints.LEAVE_OUT,

@@ -15,8 +15,10 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +70,21 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
         access.checkSchemaChange(
                 graph.id(), branch, edits.stream().anyMatch(edit -> edit.added() != null));
         return branch;
+    }
+
+    /** Drops and adds rules as one commit, unless that is done. It fails like {@link #apply}. */
+    public void declare(
+            Access access,
+            Graph graph,
+            String branch,
+            List<LabelRule> dropped,
+            List<LabelRule> added) {
+        var edits = new ArrayList<RuleEdit>();
+        dropped.forEach(
+                rule -> edits.add(new RuleEdit(null, rule.name(), rule.kind().isIndex(), true)));
+        added.forEach(
+                rule -> edits.add(new RuleEdit(rule, rule.name(), rule.kind().isIndex(), true)));
+        var _ = apply(access, graph, new ViewAddress.Head(branch), edits);
     }
 
     /**

@@ -133,8 +133,13 @@ public final class CheckedTransaction implements AutoCloseable {
      *     cover them
      * @param staysOnBranch whether the commands and procedures for branches, databases and users
      *     are rejected
+     * @param act what the key is bound to, if a repeated request can have another statement
      */
-    public record OfRequest(Optional<String> key, boolean allowsCommands, boolean staysOnBranch) {}
+    public record OfRequest(
+            Optional<String> key,
+            boolean allowsCommands,
+            boolean staysOnBranch,
+            Optional<String> act) {}
 
     /**
      * A statement of a transaction.
@@ -527,7 +532,10 @@ public final class CheckedTransaction implements AutoCloseable {
                         .map(text ->
                                 new IdempotencyKey(text, engine.environment().clock().instant()));
         return new WriteAccess.Author(
-                access.origin().actor(), settings.message().or(() -> firstWrite).orElse(""), key);
+                access.origin().actor(),
+                settings.message().or(() -> firstWrite).orElse(""),
+                key,
+                settings.request().flatMap(OfRequest::act));
     }
 
     /** Commits an explicit transaction. */

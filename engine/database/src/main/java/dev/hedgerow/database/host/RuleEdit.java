@@ -129,7 +129,7 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
                         ? other.kind().isIndex() || other.kind().isUnique()
                         : other.kind().isConstraint()
                                 && (other.name().equals(name) || other.isEquivalent(rule));
-        if (isOptional && isSatisfied) {
+        if (isOptional && (isSatisfied || other.equals(rule))) {
             return false;
         }
         String existing = other.kind().isIndex() ? "Index" : "Constraint";

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -65,23 +66,59 @@ public final class History {
 
     /** The commits in a view before the given one, newest first. */
     static List<Commit> log(BranchSnapshot open, Optional<CommitTimestamp> before, int limit) {
-        var commits = new ArrayList<Commit>();
+        return entries(open, before, limit).stream().map(Logged::commit).toList();
+    }
+
+    private record Logged(BranchKeys space, String branch, Entry entry) {
+        Commit commit() {
+            return CommitCodec.decode(branch, entry);
+        }
+    }
+
+    private static List<Logged> entries(
+            BranchSnapshot open, Optional<CommitTimestamp> before, int limit) {
+        var entries = new ArrayList<Logged>();
         Segment lineage = open.layers().lineage();
         // The logs of the ancestors are append-only, so the newest reader has them too.
         Reader reader = open.layers().top().reader();
-        for (Segment at = before.map(lineage::asOf).orElse(lineage); at != null; at = at.base()) {
+        for (Segment at = before.map(lineage::asOf).orElse(lineage);
+                at != null && entries.size() < limit;
+                at = at.base()) {
             var space = open.layers().space(at);
             CommitTimestamp end = at.upTo().next().min(before.orElse(CommitTimestamp.MAX));
             KeyRange range = space.log().before(space.commit(end));
-            String name = at.name();
-            reader.scan(range, limit - commits.size(), Direction.DESCENDING).stream()
-                    .map(entry -> CommitCodec.decode(name, entry))
-                    .forEach(commits::add);
-            if (commits.size() == limit) {
-                break;
+            for (Entry entry : reader.scan(range, limit - entries.size(), Direction.DESCENDING)) {
+                entries.add(new Logged(space, at.name(), entry));
             }
         }
-        return commits;
+        return entries;
+    }
+
+    /** See {@code Graph.lastWritten}. */
+    public List<EntityKey.NodeKey> lastWritten(ViewAddress address, int limit) {
+        try (var open = BranchSnapshot.open(graphContext, address)) {
+            var changes = new ArrayList<ChangedKey>();
+            for (Logged each : entries(open, Optional.empty(), limit)) {
+                if (!CommitCodec.changed(
+                        open.layers().top().reader(),
+                        each.space(),
+                        each.entry(),
+                        change -> changes.add(change) && changes.size() < limit)) {
+                    break;
+                }
+            }
+            var rows = graphContext.rows(open.branch().schemaVersion());
+            return changes.stream()
+                    .filter(change -> change.kind() != Change.Kind.DELETED)
+                    .<EntityKey.NodeKey>mapMulti((change, nodes) -> {
+                        if (change.ref() instanceof NodeRef ref
+                                && rows.schema().find(ref.type()).isPresent()) {
+                            nodes.accept(rows.key(ref));
+                        }
+                    })
+                    .distinct()
+                    .toList();
+        }
     }
 
     /**

@@ -71,7 +71,7 @@ public final class ValueOrigins implements AutoCloseable {
 
     /** See {@code Graph.origins}. */
     public static Map<EntityKey.NodeKey, Commit> ofNodes(
-            GraphContext context, ViewAddress address, List<EntityKey.NodeKey> nodes) {
+            GraphContext context, ViewAddress address, List<EntityKey.NodeKey> nodes, Part part) {
         var found = new HashMap<EntityKey.NodeKey, Commit>();
         try (var now = context.store().snapshot();
                 var origins = new ValueOrigins(context)) {
@@ -80,8 +80,8 @@ public final class ValueOrigins implements AutoCloseable {
             var keys = new KeyParser(context.rows(view.branch().schemaVersion()));
             for (EntityKey.NodeKey node : nodes) {
                 Ref ref = keys.ref(node);
-                if (origins.has(state, ref, Objects::nonNull, true)) {
-                    origins.of(state, ref, row -> row).ifPresent(commit -> found.put(node, commit));
+                if (origins.has(state, ref, row -> part.apply(row) != null, true)) {
+                    origins.of(state, ref, part).ifPresent(commit -> found.put(node, commit));
                 }
             }
         }

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -256,12 +257,19 @@ final class ThreeWayMerge {
                 Stream.concat(our.labels().stream(), their.labels().stream()).distinct().toList();
         var properties = new TreeMap<String, Object>(their.properties());
         properties.putAll(our.properties());
+        Function<String, Versions> versions =
+                name ->
+                        new Versions(
+                                OpenMerge.properties(row.base()).get(name),
+                                our.properties().get(name),
+                                their.properties().get(name));
+        Map<String, String> leaders =
+                target.find(row.ref().type())
+                        .map(own -> OpenMerge.leaders(own, labels))
+                        .orElse(Map.of());
+        properties.keySet().removeAll(leaders.keySet());
         for (String name : List.copyOf(properties.keySet())) {
-            var values =
-                    new Versions(
-                            OpenMerge.properties(row.base()).get(name),
-                            our.properties().get(name),
-                            their.properties().get(name));
+            Versions values = versions.apply(name);
             properties.compute(
                     name,
                     (_, _) ->
@@ -270,6 +278,11 @@ final class ThreeWayMerge {
                                             ? values.theirs()
                                             : settleByName(row, labels, name, values)));
         }
+        leaders.forEach((name, leader) -> {
+            Object taken = properties.get(leader);
+            properties.compute(
+                    name, (_, _) -> versions.apply(name).following(versions.apply(leader), taken));
+        });
         Object base = row.base() == null ? null : row.base().get(OpenRow.LABELS);
         List<String> merged =
                 JoinedRow.UNSETTLED.equals(base)
@@ -308,6 +321,22 @@ final class ThreeWayMerge {
             return Objects.equals(theirs, ours) || Objects.equals(base, theirs)
                     ? ours
                     : Objects.equals(base, ours) ? theirs : conflict.get();
+        }
+
+        /**
+         * The value of the side whose value of another property the merge has taken. There is no
+         * conflict: if that does not tell a side, and both have changed this one, ours stays.
+         */
+        @Nullable Object following(Versions leader, @Nullable Object taken) {
+            if (Objects.equals(leader.ours(), leader.theirs())) {
+                return merged(() -> ours);
+            }
+            if (Objects.equals(taken, leader.theirs())) {
+                return theirs;
+            }
+            boolean takesBase =
+                    !Objects.equals(taken, leader.ours()) && Objects.equals(taken, leader.base());
+            return takesBase && !JoinedRow.UNSETTLED.equals(base) ? base : ours;
         }
     }
 

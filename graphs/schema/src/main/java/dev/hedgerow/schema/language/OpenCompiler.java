@@ -154,13 +154,23 @@ final class OpenCompiler {
                 Stream.of(Property.MergePolicy.values())
                         .map(each -> each.name().toLowerCase(Locale.ROOT))
                         .toList();
-        if (mark.arguments().size() != 1
+        if (mark.arguments().size() == 1 && mark.arguments().getFirst() instanceof Argument.Named) {
+            String leader = options(mark, 0, WITH).getOrDefault(WITH, "");
+            if (own.contains(leader) || OpenValues.problemOfName(leader).isPresent()) {
+                problems.report(
+                        mark.name(),
+                        "@merge(with: …) needs another property",
+                        "write its name in quotes");
+            } else {
+                add(mark.name(), LabelRule.mergeWith(isOfNodes, label, own.getFirst(), leader));
+            }
+        } else if (mark.arguments().size() != 1
                 || !(mark.arguments().getFirst() instanceof Argument.Word(Token word))
                 || !words.contains(word.text())) {
             problems.report(
                     mark.name(),
                     "@merge needs one policy",
-                    "there are " + String.join(", ", words));
+                    "there are " + String.join(", ", words) + ", and with: \"property\"");
 
         } else {
             add(mark.name(), "", Kind.MERGE_POLICY, own, word.text());

@@ -108,7 +108,11 @@ final class OpenPrinter {
             case POINT_INDEX -> arguments.add("kind: point");
             case FULLTEXT_INDEX -> arguments.add("kind: fulltext");
             case VECTOR_INDEX -> arguments.add("kind: vector");
-            case MERGE_POLICY -> arguments.add(rule.argument());
+            case MERGE_POLICY ->
+                    arguments.add(
+                            rule.leader()
+                                    .map(name -> OpenCompiler.WITH + ": " + Printer.quoted(name))
+                                    .orElse(rule.argument()));
             default -> {}
         }
         if (!rule.options().settings().isEmpty()) {

@@ -86,10 +86,12 @@ public final class McpRoute {
 
     /** A client whose conversations have an end sends {@code propose=false}, and proposes then. */
     private static MemoryTools.Target memory(HttpCall call) {
-        Optional<String> proposes = call.allowQueryParameters("propose", "tenant").query("propose");
+        Optional<String> proposes =
+                call.allowQueryParameters("propose", "scope", "tenant").query("propose");
         return new MemoryTools.Target(
                 call.parameter("graph"),
-                proposes.isEmpty() || Parameters.flag("propose", proposes));
+                proposes.isEmpty() || Parameters.flag("propose", proposes),
+                call.query("scope"));
     }
 
     private Optional<SignIn.Client> provider(HttpCall call) {

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -33,8 +32,9 @@ final class MemoryTools {
      *
      * @param proposes whether a write opens a review; false if the client proposes when its
      *     conversation ends
+     * @param scope the project of its facts
      */
-    record Target(String graph, boolean proposes) {}
+    record Target(String graph, boolean proposes, Optional<String> scope) {}
 
     static Map<String, ToolFunction> functions() {
         return Map.of(
@@ -45,9 +45,7 @@ final class MemoryTools {
                 "forget",
                 MemoryTools::forget,
                 "propose",
-                MemoryTools::propose,
-                "query",
-                MemoryTools::query);
+                MemoryTools::propose);
     }
 
     /** The tools that the caller can use on its memory. */
@@ -73,7 +71,7 @@ final class MemoryTools {
         return Optional.ofNullable(
                 switch (failure) {
                     case GRAPH_NOT_FOUND -> "Ask the user to create the graph of this memory.";
-                    case CYPHER_INVALID -> "Correct the query, or use recall.";
+
                     case FORBIDDEN -> "Tell the user.";
                     case WRONG_STATE -> "Do as the message says.";
                     case OUTCOME_UNKNOWN ->
@@ -89,21 +87,34 @@ final class MemoryTools {
                     new Memory.NewFact(
                             String.valueOf(fact.get("text")),
                             texts(fact, "about"),
-                            texts(fact, "replaces")));
+                            texts(fact, "replaces"),
+                            Optional.ofNullable(fact.get("when")).map(String::valueOf),
+                            Optional.ofNullable((Boolean) fact.get("pinned")),
+                            Optional.ofNullable((Boolean) fact.get("everywhere"))));
         }
-        var body = new Memory.Remember(Optional.of(facts), links(call), proposes(call));
+        var body =
+                new Memory.Remember(
+                        Optional.of(facts),
+                        links(call),
+                        texts(call.arguments(), "same"),
+                        scope(call),
+                        proposes(call));
         Map<String, Object> written =
                 call.send(
                         MemoryEndpoints.REMEMBER,
                         new MemoryEndpoints.RememberRequest(call.graph(), body));
         Map<String, Object> content = ReadTools.fields(written, "ids");
-        if (!ReadTools.list(written, "known").isEmpty()) {
-            content.put("unchanged", ReadTools.list(written, "known"));
+        putUnlessEmpty(content, "known", ReadTools.list(written, "known"));
+        putUnlessEmpty(
+                content,
+                "similar",
+                objects(written, "similar").stream().map(MemoryTools::line).toList());
+        if (content.containsKey("similar")) {
             content.put(
                     "note",
-                    "The unchanged facts were known. To give one other entities, replace it with itself.");
+                    "If a new fact contradicts or repeats a similar one, remember it again with both ids in `replaces`, the older first.");
         }
-        if (!ReadTools.list(written, "deleted").isEmpty()) {
+        if (facts.stream().anyMatch(fact -> !fact.replaces().orElseThrow().isEmpty())) {
             content.put(
                     "reminder", "Links were not replaced: forget those that are no longer true.");
         }
@@ -116,6 +127,7 @@ final class MemoryTools {
                         texts(call.arguments(), "facts"),
                         texts(call.arguments(), "entities"),
                         links(call),
+                        scope(call),
                         proposes(call));
         Map<String, Object> written =
                 call.send(
@@ -123,6 +135,9 @@ final class MemoryTools {
                         new MemoryEndpoints.ForgetRequest(call.graph(), body));
         List<?> deleted = ReadTools.list(written, "deleted");
         Map<String, Object> content = ReadTools.fields(written, "deletedFacts");
+        putUnlessEmpty(content, "entities", ReadTools.list(written, "entities"));
+        putUnlessEmpty(
+                content, "similar_entities_that_stay", ReadTools.list(written, "similarEntities"));
         content.put(
                 "note",
                 "Forgotten. The history keeps it"
@@ -130,7 +145,7 @@ final class MemoryTools {
                                 ? "."
                                 : deleted.size() > ERASED_MAX
                                         ? ". To erase so much, the user should read: hedgerow help memory-tools"
-                                        : ", and what was replaced or forgotten before. The user can erase what this call has deleted, permanently, with: "
+                                        : ", and what was forgotten before. The user can erase what this call has deleted, permanently, with: "
                                                 + erase(call, deleted)));
         return answer(call, written, content);
     }
@@ -154,6 +169,8 @@ final class MemoryTools {
                 new Memory.Recall(
                         call.optional("query"),
                         texts(call.arguments(), "about"),
+                        call.optional("when"),
+                        scope(call),
                         call.optional("limit").map(_ -> call.number("limit", 0)),
                         call.optional("at"),
                         Optional.of(call.flag("words_only")));
@@ -161,10 +178,26 @@ final class MemoryTools {
                 call.send(
                         MemoryEndpoints.RECALL,
                         new MemoryEndpoints.RecallRequest(call.graph(), body));
-        List<String> lines = objects(found, "facts").stream().map(MemoryTools::line).toList();
-        List<Object> shown = AnswerSize.fitting(lines);
+        List<Map<?, ?>> facts = objects(found, "facts");
+        List<Object> shown = AnswerSize.fitting(facts.stream().map(MemoryTools::line).toList());
         var content = new LinkedHashMap<String, Object>();
         content.put("facts", shown);
+        putUnlessEmpty(
+                content,
+                "formerly",
+                AnswerSize.fitting(
+                        facts.stream()
+                                .limit(shown.size())
+                                .flatMap(fact ->
+                                        ReadTools.list(fact, "earlier").stream()
+                                                .map(text ->
+                                                        fact.get("id")
+                                                                + " no longer true: "
+                                                                + text))
+                                .toList()));
+        if (!ReadTools.list(found, "about").equals(body.about().orElseThrow())) {
+            putUnlessEmpty(content, "included", ReadTools.list(found, "about"));
+        }
         putUnlessEmpty(content, "entities", ReadTools.list(found, "entities"));
         putUnlessEmpty(
                 content,
@@ -175,18 +208,35 @@ final class MemoryTools {
                                         .formatted(
                                                 link.get("from"), link.get("type"), link.get("to")))
                         .toList());
-        if (shown.size() < lines.size()) {
+        var more = new ArrayList<String>();
+        long moreFacts = count(found, "moreFacts") + facts.size() - shown.size();
+        if (moreFacts > 0) {
+            more.add(
+                    "%s%d more facts"
+                            .formatted(
+                                    call.optional("query").isPresent() ? "at least " : "",
+                                    moreFacts));
+        }
+        if (count(found, "moreLinks") > 0) {
+            more.add("at least %d more links".formatted(count(found, "moreLinks")));
+        }
+        if (!more.isEmpty()) {
             content.put(
-                    "next_step",
-                    "More facts were found than fit into one answer: narrow the query.");
+                    "more", String.join(" and ", more) + ": ask more narrowly, or raise `limit`");
         }
         return answer(call, found, content);
+    }
+
+    private static long count(Map<String, Object> response, String name) {
+        return response.get(name) instanceof Number number ? number.longValue() : 0;
     }
 
     /** The text is last, so that it cannot pretend to have another date or author. */
     private static String line(Map<?, ?> fact) {
         return fact.get("id")
                 + (fact.get("at") instanceof String time ? " " + time.substring(0, DATE_CHARS) : "")
+                + (fact.get("when") instanceof String when ? " (when " + when + ")" : "")
+                + (Boolean.TRUE.equals(fact.get("pinned")) ? " pinned" : "")
                 + (fact.get("author") instanceof String author ? " by " + author : "")
                 + ": "
                 + fact.get("text");
@@ -222,24 +272,6 @@ final class MemoryTools {
                         : "Tell the user that a review waits at `link`, or with: "
                                 + call.command(
                                         "review show %s %s".formatted(call.graph(), review)));
-    }
-
-    private static ToolAnswer query(ToolCall call) {
-        Map<String, Object> response =
-                call.send(
-                        MemoryEndpoints.QUERY_MEMORY,
-                        new MemoryEndpoints.QueryMemoryRequest(
-                                call.graph(), new Memory.Read(call.text("cypher"))));
-        var result = new LinkedHashMap<String, Object>();
-        ((Map<?, ?>) Objects.requireNonNull(response.get("result")))
-                .forEach((name, value) -> result.put(String.valueOf(name), value));
-        Map<String, Object> content =
-                ReadTools.rows(
-                        result,
-                        "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d."
-                                ::formatted);
-        content.keySet().removeAll(List.of("graph", "commit"));
-        return answer(call, response, content);
     }
 
     /** Adds what every response can have. */
@@ -293,6 +325,10 @@ final class MemoryTools {
         if (!values.isEmpty()) {
             content.put(name, values);
         }
+    }
+
+    private static Optional<String> scope(ToolCall call) {
+        return call.caller().memory().flatMap(Target::scope);
     }
 
     private static Optional<Boolean> proposes(ToolCall call) {

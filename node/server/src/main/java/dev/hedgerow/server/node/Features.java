@@ -9,6 +9,7 @@ import dev.hedgerow.core.Feature;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.memory.Memories;
 import dev.hedgerow.placement.GraphPlacement;
 import dev.hedgerow.reviews.Reviews;
 import dev.hedgerow.sources.Sources;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 public record Features(
         Automations automation,
         Reviews reviews,
+        Memories memories,
         Sources sources,
         Archives archives,
         GraphPlacement placement,
@@ -40,7 +42,12 @@ public record Features(
             Environment machine) {
         var automation = new Automations(core);
         Events events = automation.events();
-        var reviews = new Reviews(core, events, configuration.data().resolve("uploads"));
+        var reviews =
+                new Reviews(
+                        core,
+                        events,
+                        configuration.data().resolve("uploads"),
+                        Memories.interpreter());
         var archives = new Archives(core, id);
         var tables =
                 new Tables(
@@ -51,6 +58,7 @@ public record Features(
         return new Features(
                 automation,
                 reviews,
+                new Memories(core, reviews.standing()),
                 new Sources(core, reviews, events, configuration.workers()),
                 archives,
                 new GraphPlacement(
@@ -66,7 +74,7 @@ public record Features(
 
     /** The order is stored: a move carries the states of their parts in it. */
     List<Feature> all() {
-        return List.of(automation, reviews, sources, archives, placement, tables, access);
+        return List.of(automation, reviews, sources, archives, placement, tables, access, memories);
     }
 
     /** What all features have of one kind. */

@@ -1026,16 +1026,16 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Recalled"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/memory/query:
-    post:
+  /v1/graphs/{graph}/memory/brief:
+    get:
       tags: [Memory]
-      operationId: queryMemory
-      description: "Runs a Cypher query that only reads, on the state that a recall sees. It returns at most 100 rows."
+      operationId: brief
+      description: "What an agent should know when a conversation starts. It takes no notices."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryQuery"}}}}
+        - {name: scope, in: query, description: "The project whose facts it has, besides those without a scope", schema: {type: string}}
       responses:
-        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryRows"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemoryBrief"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/memory/propose:
     post:
@@ -2618,8 +2618,9 @@ components:
         samples: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Its first rows, whose `before` and `data` lack the vectors"}
         values: {type: array, items: {type: string}, description: "A line each about the rows that are no samples: the distinct values of each property, or how many are unread"}
         text: {type: string, description: "The title, the samples and the values, on several lines"}
+        entry: {$ref: "#/components/schemas/ReviewEntry", description: "In a memory, in place of title, samples and values"}
     ChangeGroupPage:
-      description: "A page of the groups of a review, deletions first. Every row of the merge is in exactly one."
+      description: "A page of the groups of a review, deletions first. Every row of the merge is in exactly one. In a memory, the entries come last, and an entity that comes or goes with the entries that name it is in none."
       type: object
       required: [fromCommit, intoCommit, summary, groups]
       properties:
@@ -3106,14 +3107,18 @@ components:
         rule: {type: string, description: "The first one that grants it"}
         reason: {type: string, description: "A sentence, also about the protection of the branch"}
     Fact:
-      description: "A fact with the time and the actor of the commit that wrote it."
+      description: "A fact with the time and the actor of the commit that wrote its text."
       type: object
-      required: [id, text]
+      required: [id, text, pinned, earlier]
       properties:
         id: {type: string}
-        text: {type: string}
+        text: {type: string, description: "Its first 2,000 characters"}
         at: {type: string, format: date-time}
         author: {type: string, description: "Absent if that is the caller"}
+        scope: {type: string}
+        when: {type: string}
+        pinned: {type: boolean}
+        earlier: {type: array, items: {type: string}, description: "Up to five texts that it has replaced, the latest first"}
     Feed:
       description: "A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page."
       type: object
@@ -3160,8 +3165,9 @@ components:
       type: object
       properties:
         facts: {type: array, items: {type: string}, maxItems: 100, description: Ids}
-        entities: {type: array, items: {type: string}, maxItems: 100, description: "Names; the facts about them go too"}
+        entities: {type: array, items: {type: string}, maxItems: 100, description: "Names; the facts about them go too. An entity stays for the facts of other scopes."}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
+        scope: {type: string, maxLength: 200, description: "The project whose facts can be forgotten, besides those without a scope"}
         propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was deleted."}
       additionalProperties: false
     Fork:
@@ -3442,16 +3448,18 @@ components:
         ifDecisions: {type: string, description: "The `decisions` that you have seen. A merge without a digest is then bound to the rest of that effect, and no longer to that of the opening."}
         reason: {type: string, maxLength: 2000, description: "For the author"}
         withDependents: {type: boolean, default: false, description: "Whether other rows may go that depend on these"}
+        erase: {type: boolean, default: false, description: "Whether the facts are also erased from all commits and files. The ids must be those of at most 20 entries that are `erasable`."}
       additionalProperties: false
     LeaveOutResult:
       description: "The result of a request to leave rows out."
       type: object
-      required: [rows, dependents, changes]
+      required: [rows, dependents, changes, erasures]
       properties:
         commit: {type: string, description: "The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if there are dependents that were not allowed to go"}
         rows: {type: integer, description: "With the dependents"}
         dependents: {type: integer}
         changes: {type: array, items: {type: string}, description: "The first 100 dependents, a line each"}
+        erasures: {type: array, items: {type: string}, description: "The ids of the operations that erase the facts; none for a repeated request"}
     LeftOut:
       description: "Rows that a reviewer has returned to the merge base."
       type: object
@@ -3555,13 +3563,22 @@ components:
         node: {type: string}
         generation: {type: integer, description: "How often its key was replaced"}
     Memory:
-      description: "A memory as one caller uses it: `(:Fact {text})-[:ABOUT]->(:Entity {name})`, and links between entities."
+      description: "A memory as one caller uses it: `(:Fact {text, scope?, when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})`, and links between entities."
       type: object
       required: [graph, reviewed]
       properties:
         graph: {type: string}
         branch: {type: string, description: "Which the caller writes; absent if it may only read"}
         reviewed: {type: boolean, description: "Whether that is a standing branch"}
+    MemoryBrief:
+      description: "The pinned facts of a scope, and then its 20 newest."
+      type: object
+      required: [facts, moreFacts, waitingFacts, openReviews]
+      properties:
+        facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
+        moreFacts: {type: integer, description: "The number of all others"}
+        waitingFacts: {type: integer, description: "The facts that the caller has added, changed or forgotten, and that no review has merged yet"}
+        openReviews: {type: integer, description: "Of all agents, counted up to 100"}
     MemoryLink:
       description: "A relationship between two entities, by their names."
       type: object
@@ -3590,28 +3607,16 @@ components:
         review: {type: string, description: "Absent if there is nothing to merge"}
         state: {type: string, enum: [open, returned, merged, closed], description: "`merged` if a rule has accepted it"}
         notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
-    MemoryQuery:
-      description: "A query of a memory."
-      type: object
-      required: [cypher]
-      properties:
-        cypher: {type: string, maxLength: 65536}
-      additionalProperties: false
-    MemoryRows:
-      description: "The result of a query of a memory."
-      type: object
-      required: [result, notices, warnings]
-      properties:
-        result: {$ref: "#/components/schemas/QueryResult"}
-        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
-        warnings: {type: array, items: {type: string}}
     MemoryWrite:
       description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but reports nothing as known or deleted."
       type: object
-      required: [ids, known, deleted, deletedFacts, notices, warnings]
+      required: [ids, known, similar, entities, similarEntities, deleted, deletedFacts, notices, warnings]
       properties:
         ids: {type: array, items: {type: string}, description: "Of the given facts, in their order"}
         known: {type: array, items: {type: string}, description: "Those of these ids whose text was there before"}
+        similar: {type: array, items: {$ref: "#/components/schemas/Fact"}, description: "Up to three other facts that may repeat or contradict a new text"}
+        entities: {type: array, items: {type: string}, description: "The forgotten ones, with their other spellings and those joined to them"}
+        similarEntities: {type: array, items: {type: string}, description: "Those that stay although their names resemble a forgotten one"}
         deleted: {type: array, items: {type: string}, description: "The element ids of the deleted nodes, at most 100, the entities first; an erasure takes them"}
         deletedFacts: {type: integer, description: "The number of all deleted facts"}
         proposal: {$ref: "#/components/schemas/MemoryProposal", description: "If the request has opened a review"}
@@ -3711,13 +3716,16 @@ components:
         return: {type: string, enum: [diff]}
       additionalProperties: false
     NewFact:
-      description: "A fact to remember. A text that is known adds nothing."
+      description: "A fact to remember. A text that its scope has, whatever its case, spaces and final full stop, is known: it only gains the entities, the time and the pin. With another time, it is another fact."
       type: object
       required: [text]
       properties:
         text: {type: string, minLength: 1, maxLength: 2000}
         about: {type: array, items: {type: string}, maxItems: 20, description: "The names of entities, which are created if they are missing"}
-        replaces: {type: array, items: {type: string}, maxItems: 20, description: "The ids of facts, which are deleted"}
+        replaces: {type: array, items: {type: string}, maxItems: 20, description: "The ids of facts. The first gets this text and time, and keeps its id, scope and entities. The others are deleted."}
+        when: {type: string, examples: ["2026-03-01/2026-03-07"], description: "The year, month or day that it is about, or two of them with a slash between"}
+        pinned: {type: boolean, description: "Whether it leads a recall without arguments; a scope has at most 30 of these"}
+        everywhere: {type: boolean, description: "Whether it has no scope, although the request has one"}
       additionalProperties: false
     NodeAt:
       description: "A node at a commit."
@@ -4212,11 +4220,13 @@ components:
         ranges: {type: array, items: {$ref: "#/components/schemas/Range"}}
         groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
     Recall:
-      description: "A request for facts. Without `query`, the newest ones."
+      description: "A request for facts. Without `query`, the newest ones. Without `about` and `when` too, all pinned facts come before them, and do not count for `limit`."
       type: object
       properties:
         query: {type: string, maxLength: 2000}
-        about: {type: array, items: {type: string}, maxItems: 20, description: "Only facts about one of these entities, in any case"}
+        about: {type: array, items: {type: string}, maxItems: 20, description: "Only facts about one of these entities. A name also matches without its accents, and by whole words."}
+        when: {type: string, description: "Prefers the facts of this year, month, day or period, by their time or else by their commit"}
+        scope: {type: string, maxLength: 200, description: "The project whose facts are read, besides those without a scope"}
         limit: {type: integer, minimum: 1, maximum: 100, default: 10}
         at: {type: string, description: "A time, on the caller's own branch"}
         wordsOnly: {type: boolean, description: "Whether the embedding model is not used"}
@@ -4224,11 +4234,14 @@ components:
     Recalled:
       description: "Facts, the best first."
       type: object
-      required: [facts, entities, links, notices, warnings]
+      required: [facts, moreFacts, about, entities, links, moreLinks, notices, warnings]
       properties:
         facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
-        entities: {type: array, items: {type: string}, description: "Those of the facts; without a query or `about`, those with the most facts"}
-        links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, description: "Of these entities"}
+        moreFacts: {type: integer, description: "How many others match. With a query, that is a lower bound."}
+        about: {type: array, items: {type: string}, description: "The entities that the names in the request have matched"}
+        entities: {type: array, items: {type: string}, description: "Those of the facts; without arguments, those with the most facts and links"}
+        links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, description: "Of these entities, and those that match the query, the best first"}
+        moreLinks: {type: integer, description: "A lower bound of the number of others"}
         notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
         warnings: {type: array, items: {type: string}}
     Reconcile:
@@ -4252,7 +4265,9 @@ components:
       properties:
         facts: {type: array, items: {$ref: "#/components/schemas/NewFact"}, maxItems: 100}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, maxItems: 100}
-        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was deleted."}
+        same: {type: array, items: {type: string}, maxItems: 2, description: "Two names of one entity, which the link `SAME_AS` then joins"}
+        scope: {type: string, maxLength: 200, description: "The project of the new facts"}
+        propose: {type: boolean, default: true, description: "Whether a review is opened afterwards. An open one is updated only if something was replaced."}
       additionalProperties: false
     RemovedSource:
       description: "The graph that no longer has a source."
@@ -4394,6 +4409,22 @@ components:
         otherBranches: {type: array, items: {type: string}, description: "The first 100 branches besides `from`, live or deleted, whose commits the merge brings"}
         otherBranchCount: {type: integer, description: "The number of all such branches"}
         foreignCommits: {type: string, description: "Why commits of another owner block the merge, unless an administrator gives a reason"}
+    ReviewEntry:
+      description: "One change of a memory, with its whole texts."
+      type: object
+      required: [kind, heading, before, about, pinned, notes, warnings, erasable]
+      properties:
+        kind: {type: string, enum: [fact, link, entity]}
+        heading: {type: string, description: "Under which it is listed: an entity, or why it comes first. Entries with one heading follow each other."}
+        text: {type: string, description: "After the change; absent if it is deleted"}
+        before: {type: array, items: {type: string}, description: "The texts that it replaces or deletes"}
+        about: {type: array, items: {type: string}, description: "The entities of a fact, after the change or before its deletion"}
+        scope: {type: string}
+        when: {type: string}
+        pinned: {type: boolean}
+        notes: {type: array, items: {type: string}, description: "Whatever else it changes, a sentence each"}
+        warnings: {type: array, items: {type: string}, description: "Why it needs a closer look, a sentence each"}
+        erasable: {type: boolean, description: "Whether the caller can `erase` it when leaving it out"}
     ReviewPage:
       description: "A page of reviews, newest first. `next` is the position of the next page."
       type: object

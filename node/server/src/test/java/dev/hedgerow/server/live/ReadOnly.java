@@ -23,7 +23,6 @@ public final class ReadOnly {
                     "/v1/graphs/{graph}/find",
                     "/v1/graphs/{graph}/search",
                     "/v1/graphs/{graph}/memory/recall",
-                    "/v1/graphs/{graph}/memory/query",
                     "/v1/graphs/{graph}/merge/preview",
                     "/v1/graphs/{graph}/revert/preview",
                     "/v1/graphs/{graph}/cherry-pick/preview",

@@ -1,10 +1,13 @@
 package dev.hedgerow.search.text;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.text.Normalizer;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,7 +77,10 @@ import org.apache.lucene.analysis.util.CharTokenizer;
 import org.apache.lucene.index.IndexWriter;
 import org.tartarus.snowball.ext.EnglishStemmer;
 
-/** Lucene's analyzers by the names that Neo4j has for them, and the three of {@code .gq}. */
+/**
+ * Lucene's analyzers by the names that Neo4j has for them, the three of {@code .gq}, and that of
+ * memories.
+ */
 public final class Analyzers {
     private static final CharArraySet STOP_WORDS = EnglishAnalyzer.ENGLISH_STOP_WORDS_SET;
 
@@ -110,6 +116,7 @@ public final class Analyzers {
                     Map.entry("keyword", KeywordAnalyzer::new),
                     Map.entry("latvian", LatvianAnalyzer::new),
                     Map.entry("lithuanian", LithuanianAnalyzer::new),
+                    Map.entry("memory", WordParts::new),
                     Map.entry("nepali", NepaliAnalyzer::new),
                     Map.entry("norwegian", NorwegianAnalyzer::new),
                     Map.entry("persian", PersianAnalyzer::new),
@@ -172,6 +179,22 @@ public final class Analyzers {
     private static Bounded bounded(String name) {
         return MADE.computeIfAbsent(
                 name, _ -> new Bounded(Objects.requireNonNull(ALL.get(name)).get()));
+    }
+
+    /** The distinct terms of a text, in their order. */
+    public static Set<String> terms(String name, String text) {
+        var terms = new LinkedHashSet<String>();
+        try (TokenStream tokens = named(name).tokenStream("", text)) {
+            CharTermAttribute term = tokens.addAttribute(CharTermAttribute.class);
+            tokens.reset();
+            while (tokens.incrementToken()) {
+                terms.add(term.toString());
+            }
+            tokens.end();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return terms;
     }
 
     public static List<String> stopWords(String name) {
@@ -245,6 +268,21 @@ public final class Analyzers {
 
         private TokenStream folded(TokenStream words) {
             return folds ? new ASCIIFoldingFilter(words) : words;
+        }
+    }
+
+    /** Snowball's English stems of words and their parts. It has no stop words. */
+    private static final class WordParts extends Analyzer {
+        @Override
+        protected TokenStreamComponents createComponents(String field) {
+            var source = new WordPartTokenizer();
+            return new TokenStreamComponents(
+                    source, new SnowballFilter(source, new EnglishStemmer()));
+        }
+
+        @Override
+        protected TokenStream normalize(String field, TokenStream term) {
+            return new ASCIIFoldingFilter(new LowerCaseFilter(new Composed(term)));
         }
     }
 

@@ -6,11 +6,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import org.apache.lucene.analysis.TokenStream;
-import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.Term;
@@ -122,15 +119,7 @@ final class QueryCompiler implements AutoCloseable {
     }
 
     private Query words(TextQuery.Words syntax, @Nullable IndexReader reader) throws IOException {
-        Set<String> words = new LinkedHashSet<>();
-        try (TokenStream tokens = Analyzers.named(query.analyzer()).tokenStream("", query.text())) {
-            CharTermAttribute term = tokens.addAttribute(CharTermAttribute.class);
-            tokens.reset();
-            while (tokens.incrementToken()) {
-                words.add(term.toString());
-            }
-            tokens.end();
-        }
+        Set<String> words = Analyzers.terms(query.analyzer(), query.text());
         var all = new BooleanQuery.Builder();
         // all words together must stay within Lucene's limit of clauses
         int spellings =

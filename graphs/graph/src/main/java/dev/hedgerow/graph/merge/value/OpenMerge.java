@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,12 +66,8 @@ public final class OpenMerge {
             @Nullable Object ours,
             @Nullable Object theirs) {
         List<MergePolicy> declared =
-                type.constraints().stream()
-                        .flatMap(each -> each.labelRule().stream())
-                        .filter(rule ->
-                                rule.kind() == LabelRule.Kind.MERGE_POLICY
-                                        && labels.contains(rule.label())
-                                        && rule.properties().contains(name))
+                policies(type, labels)
+                        .filter(rule -> rule.leader().isEmpty() && rule.properties().contains(name))
                         .map(rule -> MergePolicy.valueOf(rule.argument().toUpperCase(Locale.ROOT)))
                         .distinct()
                         .toList();
@@ -95,5 +92,32 @@ public final class OpenMerge {
                                                     == values.getLast().getClass());
                 };
         return fits ? policy : MergePolicy.MANUAL;
+    }
+
+    private static Stream<LabelRule> policies(EntityType type, Collection<String> labels) {
+        return type.constraints().stream()
+                .flatMap(each -> each.labelRule().stream())
+                .filter(rule ->
+                        rule.kind() == LabelRule.Kind.MERGE_POLICY
+                                && labels.contains(rule.label()));
+    }
+
+    /**
+     * By property, the one whose side it takes, at the end of a chain of {@link LabelRule#leader}.
+     * The properties of a cycle have none.
+     */
+    public static Map<String, String> leaders(EntityType type, Collection<String> labels) {
+        var direct = new TreeMap<String, String>();
+        policies(type, labels)
+                .forEach(rule ->
+                        rule.leader()
+                                .ifPresent(leader ->
+                                        direct.put(rule.properties().getFirst(), leader)));
+        var last = new TreeMap<>(direct);
+        for (int step = 0; step < direct.size(); step++) {
+            last.replaceAll((_, leader) -> direct.getOrDefault(leader, leader));
+        }
+        last.values().removeIf(direct::containsKey);
+        return last;
     }
 }

@@ -610,10 +610,16 @@ final class FeatureModelTest {
                 (name, body) ->
                         ok(server.ask(agent, "POST", SHOP + "/memory/" + name, body)).json();
         Consumer<String> remember =
-                text ->
-                        tool.apply(
-                                "remember",
-                                Map.of("facts", List.of(Map.of("text", text)), "propose", false));
+                text -> {
+                    var _ =
+                            tool.apply(
+                                    "remember",
+                                    Map.of(
+                                            "facts",
+                                            List.of(Map.of("text", text)),
+                                            "propose",
+                                            false));
+                };
         story.add("remember");
         String wrong = word();
         facts.add(word());

@@ -1,21 +1,18 @@
-package dev.hedgerow.reviews.memory;
+package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory.Link;
 import dev.hedgerow.core.Call;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Validates the texts, names and ids of a request. Its messages are for a language model. */
 final class Arguments {
     static final int ITEMS_MAX = 100;
     static final int NAMES_MAX = 20;
-    private static final int TEXT_MAX = 2_000;
-    private static final int NAME_MAX = 200;
+    static final int TEXT_MAX = 2_000;
+    static final int NAME_MAX = 200;
     private static final int ID_RADIX = 36;
 
     private Arguments() {}
@@ -43,6 +40,38 @@ final class Arguments {
         return text;
     }
 
+    /** Real clients send an empty string for an argument that they do not use. */
+    static Optional<String> optional(Optional<String> given) {
+        return given.map(String::strip).filter(text -> !text.isEmpty());
+    }
+
+    static Optional<String> scope(Optional<String> given) {
+        Optional<String> scope = optional(given);
+        if (scope.filter(name -> name.length() > NAME_MAX).isPresent()) {
+            throw Call.invalid(
+                    "A scope has at most %d characters: give the project a shorter name"
+                            .formatted(NAME_MAX));
+        }
+        return scope;
+    }
+
+    static Optional<Period> period(Optional<String> given) {
+        return optional(given)
+                .map(text ->
+                        Period.parse(text)
+                                .orElseThrow(() ->
+                                        Call.invalid(
+                                                "'when' is a day, a month, a year or a period, such as 2026-03-01, 2026-03, 2026 or 2026-03-01/2026-03-07, not '%s'. Work out the date, or leave it out"
+                                                        .formatted(Excerpts.cut(text, 40)))));
+    }
+
+    /** At most so many code points, like {@code left} in Cypher. */
+    static String first(String text, int max) {
+        return text.codePointCount(0, text.length()) <= max
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, max));
+    }
+
     static List<String> names(String what, Optional<List<String>> given, int max) {
         return list(what, given, max).stream().map(Arguments::name).distinct().toList();
     }
@@ -57,25 +86,25 @@ final class Arguments {
         return name;
     }
 
-    /** Links as parameters of a statement. "works at" and {@code WORKS_AT} are one type. */
-    static List<Map<String, String>> links(Optional<List<Link>> given) {
+    /** "works at" and {@code WORKS_AT} are one type. */
+    static List<Link> links(Optional<List<Link>> given) {
         return list("links", given, ITEMS_MAX).stream()
                 .map(link -> {
                     String type =
                             name(link.type()).replaceAll("\\s+", "_").toUpperCase(Locale.ROOT);
-                    if (type.equals("ABOUT")) {
+                    if (type.equals(MemorySchema.ABOUT)) {
                         throw Call.invalid(
                                 "ABOUT connects facts with entities: give the link another type");
                     }
-                    return Map.of("from", name(link.from()), "type", type, "to", name(link.to()));
+                    return new Link(name(link.from()), type, name(link.to()));
                 })
                 .distinct()
                 .toList();
     }
 
     /** The short id of a fact is its Cypher {@code id()}. */
-    static String id(@Nullable Object number) {
-        return Long.toString((Long) Objects.requireNonNull(number), ID_RADIX);
+    static String id(long number) {
+        return Long.toString(number, ID_RADIX);
     }
 
     static long number(String id) {

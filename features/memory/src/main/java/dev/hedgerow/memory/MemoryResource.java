@@ -1,27 +1,34 @@
-package dev.hedgerow.reviews.memory;
+package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OfGraph;
-import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.CypherResource;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.reviews.StandingBranches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /** Remembers, recalls, forgets and proposes, on the branch that is the caller's memory. */
-public record MemoryResource(Core core, MemoryReviews standing) {
+record MemoryResource(Core core, StandingBranches standing) {
+    private static final int REVIEWS_COUNTED = 100;
     private static final String READ = "recall";
     private static final String REMEMBER = "remember";
     private static final String FORGET = "forget";
@@ -29,7 +36,7 @@ public record MemoryResource(Core core, MemoryReviews standing) {
     private static final String PREPARE = "prepare a memory";
     private static final String FOLLOWS = "Its only commit is a merge of main, which has its actor";
 
-    public List<Route> routes() {
+    List<Route> routes() {
         return List.of(
                 Route.of(MemoryEndpoints.SHOW_MEMORY, this::show),
                 Route.of(MemoryEndpoints.PREPARE_MEMORY, this::prepare)
@@ -43,7 +50,7 @@ public record MemoryResource(Core core, MemoryReviews standing) {
                 Route.of(MemoryEndpoints.RECALL, this::recall)
                         .needs(Privilege.READ, READ)
                         .unaudited(FOLLOWS),
-                Route.of(MemoryEndpoints.QUERY_MEMORY, this::query)
+                Route.of(MemoryEndpoints.BRIEF, this::brief)
                         .needs(Privilege.READ, READ)
                         .unaudited(FOLLOWS),
                 Route.of(MemoryEndpoints.PROPOSE, this::propose)
@@ -56,19 +63,23 @@ public record MemoryResource(Core core, MemoryReviews standing) {
     }
 
     private Memory.Written remember(Call call, MemoryEndpoints.RememberRequest request) {
+        Memory.Remember body = request.body();
         return write(
-                call,
                 open(call, Privilege.WRITE, REMEMBER, request.graph()),
-                MemoryWrites.remember(request.body()),
-                request.body().propose());
+                Arguments.scope(body.scope()),
+                new Remember(body),
+                new CypherResource.Derived("Remember", call.key(), body.toString()),
+                body.propose().orElse(true));
     }
 
     private Memory.Written forget(Call call, MemoryEndpoints.ForgetRequest request) {
+        Memory.Forget body = request.body();
         return write(
-                call,
                 open(call, Privilege.WRITE, FORGET, request.graph()),
-                MemoryWrites.forget(request.body()),
-                request.body().propose());
+                Arguments.scope(body.scope()),
+                new Forget(body),
+                new CypherResource.Derived("Forget", call.key(), body.toString()),
+                body.propose().orElse(true));
     }
 
     private MemoryBranch open(Call call, Privilege needed, String action, String graph) {
@@ -95,8 +106,12 @@ public record MemoryResource(Core core, MemoryReviews standing) {
         var _ =
                 core.store()
                         .transact(tx -> {
-                            if (!GraphSettings.captions(tx, graph).containsKey("Fact")) {
-                                GraphSettings.putCaption(tx, graph, "Fact", Optional.of("text"));
+                            if (!GraphSettings.captions(tx, graph).containsKey(MemorySchema.FACT)) {
+                                GraphSettings.putCaption(
+                                        tx,
+                                        graph,
+                                        MemorySchema.FACT,
+                                        Optional.of(MemorySchema.TEXT));
                             }
                             return graph;
                         });
@@ -104,30 +119,31 @@ public record MemoryResource(Core core, MemoryReviews standing) {
     }
 
     private Memory.Written write(
-            Call call, MemoryBranch found, MemoryWrites.Write write, Optional<Boolean> proposes) {
+            MemoryBranch found,
+            Optional<String> scope,
+            MemoryWrite write,
+            CypherResource.Derived commit,
+            boolean proposes) {
         // Main can bring the indexes, so it is merged first.
-        Optional<QueryRequest.Merged> unmerged = found.exists() ? follow(found) : Optional.empty();
+        Optional<QueryRequest.Merged> unmerged = found.exists() ? found.follow() : Optional.empty();
         MemoryBranch memory = found.prepare();
-        MemoryWrites.Result result = write.run(memory, unmerged, call.key());
+        MemoryWrite.Result result =
+                write.run(
+                        new MemoryWrite.Attempt(
+                                MemoryView.ofHead(memory, scope), unmerged, commit));
         Optional<Memory.Proposal> proposal = Optional.empty();
         var warnings = new ArrayList<String>();
-        if (unmerged.isPresent() && !result.deleted().isEmpty()) {
+        if (unmerged.isPresent() && result.withdraws()) {
             warnings.add(
-                    "What others have added lately was not deleted, because it could not be merged into your memory. Propose: a person decides conflicts.");
+                    "What others have added lately was not changed, because it could not be merged into your memory. Propose: a person decides conflicts.");
         }
         try {
-            // An open review must not go on offering what the agent has just deleted.
+            // An open review must not go on offering what the agent has just replaced or forgotten.
             if (memory.isStanding()
-                    && proposes.orElse(true)
-                    && (!result.deleted().isEmpty()
+                    && proposes
+                    && (result.withdraws()
                             || !standing.isProposed(memory.graph(), memory.name()))) {
-                proposal =
-                        Optional.of(
-                                standing.propose(
-                                        memory.principal(),
-                                        memory.graph(),
-                                        memory.name(),
-                                        Optional.empty()));
+                proposal = Optional.of(propose(memory, Optional.empty()));
             }
         } catch (HedgerowException e) {
             warnings.add("The change is stored, but no review was opened: " + e.getMessage());
@@ -135,6 +151,9 @@ public record MemoryResource(Core core, MemoryReviews standing) {
         return new Memory.Written(
                 result.ids(),
                 result.known(),
+                result.similar(),
+                result.entities(),
+                result.similarEntities(),
                 result.deleted(),
                 result.deletedFacts(),
                 proposal,
@@ -142,8 +161,9 @@ public record MemoryResource(Core core, MemoryReviews standing) {
                 warnings);
     }
 
-    private Optional<QueryRequest.Merged> follow(MemoryBranch memory) {
-        return standing.follow(memory.principal(), memory.graph(), memory.name());
+    private Memory.Proposal propose(MemoryBranch memory, Optional<String> message) {
+        var _ = memory.follow();
+        return standing.propose(memory.principal(), memory.graph(), memory.name(), message);
     }
 
     /**
@@ -151,14 +171,18 @@ public record MemoryResource(Core core, MemoryReviews standing) {
      *
      * @param warnings receives why the branch lacks commits of {@code main}
      */
-    private <T> T read(MemoryBranch memory, List<String> warnings, Function<Recall, T> reading) {
+    private <T> T read(
+            MemoryBranch memory,
+            Optional<String> scope,
+            List<String> warnings,
+            Function<Recall, T> reading) {
         // Until its first write, an agent reads main.
         boolean exists = memory.exists();
         ViewAddress at = exists ? new ViewAddress.Head(memory.name()) : ViewAddress.MAIN;
-        Optional<QueryRequest.Merged> unmerged = exists ? follow(memory) : Optional.empty();
+        Optional<QueryRequest.Merged> unmerged = exists ? memory.follow() : Optional.empty();
         if (unmerged.isPresent()) {
             try {
-                T preview = reading.apply(new Recall(memory, at, unmerged));
+                T preview = reading.apply(new Recall(new MemoryView(memory, at, unmerged, scope)));
                 warnings.add(
                         "The changes of others could not be merged into your memory, so they are only shown. Propose: a person decides conflicts.");
                 return preview;
@@ -172,24 +196,46 @@ public record MemoryResource(Core core, MemoryReviews standing) {
                                 + e.getMessage());
             }
         }
-        return reading.apply(new Recall(memory, at, Optional.empty()));
+        return reading.apply(new Recall(new MemoryView(memory, at, Optional.empty(), scope)));
     }
 
-    private Memory.Rows query(Call call, MemoryEndpoints.QueryMemoryRequest request) {
+    private Memory.Brief brief(Call call, MemoryEndpoints.BriefRequest request) {
         MemoryBranch memory = open(call, Privilege.READ, READ, request.graph());
-        String cypher = request.body().cypher();
-        var warnings = new ArrayList<String>();
-        QueryResult result =
-                read(
-                        memory,
-                        warnings,
-                        state ->
-                                core.cypher()
-                                        .result(
-                                                memory.graph(),
-                                                state.at(),
-                                                memory.query(state.at(), state.merged(), cypher)));
-        return new Memory.Rows(result, notices(memory), warnings);
+        return read(
+                memory,
+                Arguments.scope(request.scope()),
+                new ArrayList<>(),
+                state -> {
+                    Recall.Page page = state.brief();
+                    return new Memory.Brief(
+                            state.view().shown(page.facts()),
+                            page.more(),
+                            waiting(memory),
+                            standing.countOpen(memory.graph(), REVIEWS_COUNTED));
+                });
+    }
+
+    /** The facts that a merge of the standing branch would change, and its conflicts. */
+    private long waiting(MemoryBranch memory) {
+        if (!memory.exists()) {
+            return 0;
+        }
+        var facts = new LongAdder();
+        var page =
+                MergePreview.Page.visiting((_, change, _) -> {
+                    if (change instanceof Change.OfNode
+                            && FactChanges.has(ChangedRow.of(change), MemorySchema.FACT)) {
+                        facts.increment();
+                    }
+                });
+        MergeRequest merge =
+                MergeRequest.of(memory.name(), Branch.MAIN, memory.principal().actor());
+        return core.preview(
+                                memory.principal(),
+                                memory.graph(),
+                                () -> memory.graph().previewMerge(merge, page))
+                        .inConflict()
+                + facts.sum();
     }
 
     private Memory.Recalled recall(Call call, MemoryEndpoints.RecallRequest whole) {
@@ -197,12 +243,23 @@ public record MemoryResource(Core core, MemoryReviews standing) {
         Memory.Recall request = whole.body();
         var warnings = new ArrayList<String>();
         Memory.Recalled found =
-                request.at().isPresent()
-                        ? recallPast(memory, past(memory, request.at().get()), request)
-                        : read(memory, warnings, state -> state.run(request));
+                Arguments.optional(request.at()).isPresent()
+                        ? recallPast(memory, past(memory, request.at().orElseThrow()), request)
+                        : read(
+                                memory,
+                                Arguments.scope(request.scope()),
+                                warnings,
+                                state -> state.run(request));
         warnings.addAll(found.warnings());
         return new Memory.Recalled(
-                found.facts(), found.entities(), found.links(), notices(memory), warnings);
+                found.facts(),
+                found.moreFacts(),
+                found.about(),
+                found.entities(),
+                found.links(),
+                found.moreLinks(),
+                notices(memory),
+                warnings);
     }
 
     private static Memory.Recalled recallPast(
@@ -210,11 +267,20 @@ public record MemoryResource(Core core, MemoryReviews standing) {
         return at.time().isBefore(memory.graph().branch(Branch.MAIN).created().instant())
                 ? new Memory.Recalled(
                         List.of(),
+                        0,
                         List.of(),
                         List.of(),
+                        List.of(),
+                        0,
                         List.of(),
                         List.of("The memory did not exist at that time."))
-                : new Recall(memory, at, Optional.empty()).run(request);
+                : new Recall(
+                                new MemoryView(
+                                        memory,
+                                        at,
+                                        Optional.empty(),
+                                        Arguments.scope(request.scope())))
+                        .run(request);
     }
 
     /** An address could name the branch of another agent, so only a time is accepted. */
@@ -245,9 +311,9 @@ public record MemoryResource(Core core, MemoryReviews standing) {
             return new Memory.Proposal(Optional.empty(), Optional.empty(), List.of());
         }
         Optional<String> message =
-                request.body().message().map(text -> Arguments.text("message", text));
-        Memory.Proposal proposal =
-                standing.propose(memory.principal(), memory.graph(), memory.name(), message);
+                Arguments.optional(request.body().message())
+                        .map(text -> Arguments.text("message", text));
+        Memory.Proposal proposal = propose(memory, message);
         // No agent reads the answer to the proposal at the end of its conversation.
         return new Memory.Proposal(
                 proposal.review(),

@@ -1,8 +1,9 @@
-package dev.hedgerow.reviews.memory;
+package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.CypherResource;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Permissions;
@@ -16,8 +17,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.Schema;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -136,13 +138,13 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
                 isStanding() && !exists()
                         ? new MemoryBranch(core, principal, graph, create(), true)
                         : this;
-        MemoryIndexes.missing(core, graph.schema(memory.name))
-                .forEach(command ->
-                        memory.write(
-                                command,
-                                Map.of(),
-                                "Declare the indexes of a memory",
-                                Optional.empty()));
+        Schema schema = graph.schema(memory.name);
+        List<LabelRule> missing =
+                MemorySchema.missing(schema, core.queries().hasModel(Optional.empty()));
+        if (!missing.isEmpty()) {
+            core.cypher()
+                    .declare(principal, graph, memory.name, MemorySchema.outdated(schema), missing);
+        }
         return memory;
     }
 
@@ -209,16 +211,34 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
         return branch.actor().equals(principal.actor());
     }
 
+    /**
+     * Merges {@code main} into the standing branch, if it has moved.
+     *
+     * @return the merge that a query has to preview, if a conflict, a quota or the disk prevents it
+     */
+    Optional<QueryRequest.Merged> follow() {
+        return new MainMerge(this).run();
+    }
+
+    /** Whether an earlier request with the idempotency key has made its commit. */
+    boolean hasCommitted(CypherResource.Derived commit) {
+        return core.once()
+                .commitKey(principal, commit.key())
+                .flatMap(key -> graph.replay(key, name, commit.act()))
+                .isPresent();
+    }
+
     QueryAnswer write(
-            String cypher, Map<String, Object> parameters, String message, Optional<String> key) {
+            String cypher,
+            Map<String, @Nullable Object> parameters,
+            CypherResource.Derived commit) {
         return core.cypher()
                 .answer(
                         principal,
                         graph,
                         new ViewAddress.Head(name),
                         request(cypher, parameters),
-                        Optional.of(message),
-                        key);
+                        Optional.of(commit));
     }
 
     /**
@@ -228,38 +248,20 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
             ViewAddress at,
             Optional<QueryRequest.Merged> merged,
             String cypher,
-            Map<String, Object> parameters) {
-        return read(at, merged, request(cypher, parameters));
-    }
-
-    /** Runs a query that the caller has written. */
-    QueryAnswer query(ViewAddress at, Optional<QueryRequest.Merged> merged, String cypher) {
-        return read(
-                at,
-                merged,
-                new QueryRequest(
-                        cypher,
-                        Map.of(),
-                        Optional.empty(),
-                        QueryRequest.Limits.INTERACTIVE.withMaxRows(Arguments.ITEMS_MAX)));
-    }
-
-    private QueryAnswer read(
-            ViewAddress at, Optional<QueryRequest.Merged> merged, QueryRequest request) {
+            Map<String, @Nullable Object> parameters) {
         return core.cypher()
                 .answer(
                         principal,
                         graph,
                         at,
-                        request.afterMerge(merged),
-                        Optional.empty(),
+                        request(cypher, parameters).afterMerge(merged),
                         Optional.empty());
     }
 
-    private static QueryRequest request(String cypher, Map<String, Object> parameters) {
+    private static QueryRequest request(String cypher, Map<String, @Nullable Object> parameters) {
         return new QueryRequest(
                 cypher,
-                new HashMap<>(parameters),
+                parameters,
                 Optional.empty(),
                 QueryRequest.Limits.INTERACTIVE.withTimeout(TIMEOUT));
     }

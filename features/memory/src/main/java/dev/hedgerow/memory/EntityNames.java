@@ -1,0 +1,159 @@
+package dev.hedgerow.memory;
+
+import dev.hedgerow.search.Folding;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Finds entities by name. Names that are {@linkplain Folding#caseless caseless} equal are one
+ * entity, and so are those that {@code SAME_AS} connects. The full-text index of the names gives
+ * the candidates.
+ */
+record EntityNames(MemoryView view) {
+    /** Of one search, and of the names that one request reaches. */
+    private static final int NAMES_MAX = 100;
+
+    private static final String CANDIDATES =
+            """
+            UNWIND $texts AS text
+            RETURN COLLECT { MATCH (e:Entity {name: text[0]}) RETURN e.name } + COLLECT {
+              CALL hedgerow.search.text($target, text[1], {limit: $limit}) YIELD entity
+              WITH entity.name AS name WHERE name IS :: STRING NOT NULL AND size(name) <= %d
+              RETURN name
+            }\
+            """
+                    .formatted(Arguments.NAME_MAX);
+
+    private static final String JOINED =
+            """
+            UNWIND $names AS name
+            MATCH (:Entity {name: name})-[:SAME_AS]-(e:Entity)
+            WHERE e.name IS :: STRING NOT NULL AND size(e.name) <= %d
+            RETURN DISTINCT e.name LIMIT $limit\
+            """
+                    .formatted(Arguments.NAME_MAX);
+
+    private static final Pattern WORD_CHARACTER =
+            Pattern.compile("[\\p{L}\\p{N}\\p{M}&&[^" + Folding.UNSPACED + "]]");
+
+    /**
+     * For each name, the stored ones that have a term in common with it. An identical one is first.
+     */
+    private Map<String, List<String>> candidates(
+            Collection<String> names, Function<String, String> words) {
+        List<String> distinct = names.stream().distinct().toList();
+        var found = new LinkedHashMap<String, List<String>>();
+        if (!distinct.isEmpty()) {
+            List<Object> lists =
+                    view.column(
+                            CANDIDATES,
+                            Map.of(
+                                    "texts",
+                                            distinct.stream()
+                                                    .map(name -> List.of(name, words.apply(name)))
+                                                    .toList(),
+                                    "target",
+                                            MemorySchema.searched(
+                                                    MemorySchema.ENTITY, MemorySchema.NAME),
+                                    "limit", (long) NAMES_MAX));
+            for (int i = 0; i < distinct.size(); i++) {
+                found.put(
+                        distinct.get(i),
+                        StoredFact.strings(lists.get(i)).stream().distinct().toList());
+            }
+        }
+        return found;
+    }
+
+    /** For each name, its stored spellings. */
+    Map<String, List<String>> spellings(Collection<String> names) {
+        Map<String, List<String>> found = candidates(names, Folding::caseless);
+        found.replaceAll((name, all) -> {
+            String caseless = Folding.caseless(name);
+            return all.stream().filter(each -> Folding.caseless(each).equals(caseless)).toList();
+        });
+        return found;
+    }
+
+    /** Some stored names, and then all others of their entities. */
+    List<String> withJoined(Collection<String> stored) {
+        var all = new LinkedHashSet<>(stored);
+        for (List<String> next = List.copyOf(all);
+                !next.isEmpty() && all.size() < stored.size() + NAMES_MAX; ) {
+            List<String> joined =
+                    StoredFact.strings(
+                            view.column(JOINED, Map.of("names", next, "limit", (long) NAMES_MAX)));
+            next =
+                    spellings(joined.stream().filter(name -> !all.contains(name)).toList())
+                            .values()
+                            .stream()
+                            .flatMap(List::stream)
+                            .filter(all::add)
+                            .toList();
+        }
+        return List.copyOf(all);
+    }
+
+    /** For each name, the stored ones that have it as whole words, or that it has. */
+    Map<String, List<String>> resembling(Collection<String> names) {
+        Map<String, List<String>> found = candidates(names, Folding::caseless);
+        found.replaceAll((name, all) ->
+                all.stream().filter(each -> hasWords(each, name) || hasWords(name, each)).toList());
+        return found;
+    }
+
+    /** The entities that a question names, each with the share of its name that it has. */
+    Map<String, Double> namedBy(Question question) {
+        var shares = new LinkedHashMap<String, Double>();
+        for (String name :
+                candidates(List.of(question.text()), _ -> question.words())
+                        .getOrDefault(question.text(), List.of())) {
+            shares.put(
+                    name,
+                    hasWords(question.text(), name) ? 1 : question.share(MemorySchema.terms(name)));
+        }
+        withJoined(whole(shares)).forEach(name -> shares.put(name, 1.0));
+        return shares;
+    }
+
+    /** The names that a question has completely. */
+    static List<String> whole(Map<String, Double> shares) {
+        return shares.entrySet().stream()
+                .filter(each -> each.getValue() == 1)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Accents count only if both have some: Hung finds Hùng and Hưng, who are two people. */
+    private static boolean hasWords(String text, String words) {
+        String bareText = Folding.unaccented(text);
+        String bareWords = Folding.unaccented(words);
+        return contains(bareText, bareWords)
+                && (bareText.equals(Folding.caseless(text))
+                        || bareWords.equals(Folding.caseless(words))
+                        || contains(Folding.caseless(text), Folding.caseless(words)));
+    }
+
+    private static boolean contains(String text, String words) {
+        for (int at = text.indexOf(words);
+                at >= 0 && !words.isEmpty();
+                at = text.indexOf(words, at + 1)) {
+            if (isBoundary(text, at) && isBoundary(text, at + words.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isBoundary(String text, int at) {
+        return at == 0
+                || at == text.length()
+                || !WORD_CHARACTER.matcher(Character.toString(text.codePointBefore(at))).matches()
+                || !WORD_CHARACTER.matcher(Character.toString(text.codePointAt(at))).matches();
+    }
+}

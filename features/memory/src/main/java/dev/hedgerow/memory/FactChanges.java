@@ -1,0 +1,216 @@
+package dev.hedgerow.memory;
+
+import dev.hedgerow.core.ChangedRow;
+import dev.hedgerow.core.ChangedRow.State;
+import dev.hedgerow.core.RowViews;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.EntityKey.NodeKey;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.reviews.ChangeInterpreter;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.search.Folding;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * Reads the rows of a review as the changes of a memory: every text that {@link Recall} could
+ * return afterwards is in an entry, whole. The rows can come from any writer, so whatever else they
+ * change is in the notes of their entry.
+ *
+ * <ul>
+ *   <li>A fact is an entry with its {@code ABOUT} relationships, and with the facts that are
+ *       deleted for it: those whose texts it has had, has now, or has gained in {@code earlier}.
+ *   <li>A link is an entry.
+ *   <li>An entity is one only if it is more than a name that comes or goes with other entries.
+ * </ul>
+ */
+final class FactChanges implements ChangeInterpreter {
+    /** The entities of a fact that are read from the target. */
+    private static final int ENTITIES_MAX = 100;
+
+    @Override
+    public boolean appliesTo(Schema schema) {
+        return MemorySchema.isMemory(schema);
+    }
+
+    @Override
+    public Interpretation interpret(List<ChangedRow> rows, GraphView target, List<String> refused) {
+        var reading = new Reading(rows, target);
+        List<PendingEntry> entries = reading.entries();
+        var uses = new HashMap<String, Integer>();
+        entries.forEach(entry ->
+                entry.entities()
+                        .forEach(name -> uses.merge(Folding.caseless(name), 1, Integer::sum)));
+        Set<String> earlier = PendingEntry.refusedTexts(refused);
+        return new Interpretation(
+                entries.stream()
+                        .map(entry -> entry.finish(uses, earlier))
+                        .sorted(PendingEntry.ORDER)
+                        .toList(),
+                reading.implied);
+    }
+
+    /** Whether a row has a label, before or after its change. */
+    static boolean has(ChangedRow row, String label) {
+        return Stream.concat(row.before().stream(), row.after().stream())
+                .anyMatch(state -> state.labels().contains(label));
+    }
+
+    private static final class Reading {
+        private final List<ChangedRow> rows;
+        private final GraphView target;
+        private final Map<NodeKey, ChangedRow> nodes = new LinkedHashMap<>();
+        private final Map<NodeKey, Optional<State>> unchanged = new HashMap<>();
+        private final Map<NodeKey, PendingEntry> facts = new LinkedHashMap<>();
+        private final List<PendingEntry> others = new ArrayList<>();
+        private final Set<EntityKey> implied = new HashSet<>();
+
+        Reading(List<ChangedRow> rows, GraphView target) {
+            this.rows = rows.stream().filter(ChangedRow::isOpen).toList();
+            this.target = target;
+        }
+
+        List<PendingEntry> entries() {
+            rows.stream()
+                    .filter(row -> row.change() instanceof Change.OfNode)
+                    .forEach(row -> nodes.put(row.nodes().getFirst(), row));
+            nodes.forEach((key, row) -> {
+                if (has(row, MemorySchema.FACT)) {
+                    facts.put(key, PendingEntry.ofFact(row, namesIn(key)));
+                }
+            });
+            rows.stream()
+                    .filter(row -> row.change() instanceof Change.OfEdge)
+                    .forEach(this::addRelationship);
+            nodes.forEach((key, row) -> {
+                if (has(row, MemorySchema.ENTITY)
+                        && !facts.containsKey(key)
+                        && !implied.contains(key)) {
+                    others.add(PendingEntry.ofEntity(row));
+                }
+            });
+            return Stream.concat(withoutReplaced().stream(), others.stream()).toList();
+        }
+
+        private void addRelationship(ChangedRow row) {
+            NodeKey from = row.nodes().getFirst();
+            NodeKey to = row.nodes().getLast();
+            boolean isAbout = has(row, MemorySchema.ABOUT);
+            if (!is(to, MemorySchema.ENTITY)
+                    || !is(from, isAbout ? MemorySchema.FACT : MemorySchema.ENTITY)) {
+                return;
+            }
+            PendingEntry entry;
+            if (isAbout) {
+                entry =
+                        facts.computeIfAbsent(
+                                from,
+                                _ ->
+                                        PendingEntry.ofUnchangedFact(
+                                                state(from).orElseThrow(), namesIn(from)));
+                entry.addAbout(row, name(to));
+            } else {
+                entry = PendingEntry.ofLink(row, name(from), name(to));
+                others.add(entry);
+            }
+            for (NodeKey end : isAbout ? List.of(to) : List.of(from, to)) {
+                ChangedRow entity = nodes.get(end);
+                if (entity != null
+                        && entity.change().kind() == row.change().kind()
+                        && isOnlyAName(entity)
+                        && implied.add(end)
+                        && entity.after().isEmpty()) {
+                    entry.noteDeleted(name(end));
+                }
+            }
+        }
+
+        private static boolean isOnlyAName(ChangedRow row) {
+            return row.change().kind() != Change.Kind.UPDATED
+                    && row.after()
+                            .or(row::before)
+                            .orElseThrow()
+                            .labels()
+                            .equals(List.of(MemorySchema.ENTITY))
+                    && row.after()
+                            .filter(state ->
+                                    !Set.of(MemorySchema.NAME).equals(state.properties().keySet()))
+                            .isEmpty();
+        }
+
+        /**
+         * The facts, of which each deleted one is part of its replacement or of a copy, if it has
+         * one.
+         */
+        private List<PendingEntry> withoutReplaced() {
+            var heirs = new HashMap<String, PendingEntry>();
+            facts.values()
+                    .forEach(entry ->
+                            entry.replacedTexts().forEach(text -> heirs.putIfAbsent(text, entry)));
+            var copies = new HashMap<List<Object>, PendingEntry>();
+            var entries = new ArrayList<PendingEntry>();
+            for (PendingEntry entry : facts.values()) {
+                PendingEntry heir =
+                        entry.deletedText()
+                                .map(text ->
+                                        heirs.containsKey(text)
+                                                ? heirs.get(text)
+                                                : copies.putIfAbsent(entry.statement(), entry))
+                                .orElse(null);
+                if (heir == null) {
+                    entries.add(entry);
+                } else {
+                    heir.absorb(entry);
+                }
+            }
+            return entries;
+        }
+
+        private Optional<State> state(NodeKey key) {
+            ChangedRow row = nodes.get(key);
+            return row != null
+                    ? row.after().or(row::before)
+                    : unchanged.computeIfAbsent(
+                            key,
+                            _ ->
+                                    RowViews.find(target, key)
+                                            .map(node -> State.of(node.type(), node.values())));
+        }
+
+        private boolean is(NodeKey key, String label) {
+            return state(key).filter(state -> state.labels().contains(label)).isPresent();
+        }
+
+        private String name(NodeKey key) {
+            return state(key)
+                    .flatMap(state -> PendingEntry.text(state, MemorySchema.NAME))
+                    .orElse("");
+        }
+
+        /** The entities that a fact has in the target. */
+        private List<String> namesIn(NodeKey fact) {
+            if (nodes.containsKey(fact) && nodes.get(fact).before().isEmpty()) {
+                return List.of();
+            }
+            EdgeType relationships = target.schema().edges().getFirst();
+            return StreamSupport.stream(target.outgoing(fact, relationships).spliterator(), false)
+                    .limit(ENTITIES_MAX)
+                    .filter(edge ->
+                            OpenRow.of(edge.values()).type().equals(MemorySchema.ABOUT)
+                                    && is(edge.target(), MemorySchema.ENTITY))
+                    .map(edge -> name(edge.target()))
+                    .toList();
+        }
+    }
+}

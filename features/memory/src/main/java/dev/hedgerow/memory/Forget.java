@@ -1,0 +1,143 @@
+package dev.hedgerow.memory;
+
+import dev.hedgerow.api.Memory;
+import dev.hedgerow.api.Memory.Link;
+import dev.hedgerow.core.Call;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Deletes facts with their copies, links, and entities with the facts about them. */
+final class Forget extends MemoryWrite {
+    private static final String STATEMENT =
+            """
+            CALL () {
+              UNWIND $links AS link
+              MATCH (:Entity {name: link[0]})-[r:$(link[1])]->(:Entity {name: link[2]})
+              DELETE r
+            }
+            CALL () {
+              UNWIND COLLECT { UNWIND $facts AS key MATCH (f:Fact) WHERE elementId(f) = key RETURN f } + COLLECT {
+                UNWIND $entities AS name
+                MATCH (:Entity {name: name})<-[:ABOUT]-(f:Fact) WHERE f.scope IS NULL OR f.scope = $scope
+                OPTIONAL MATCH (same:Fact {text: f.text})
+                WHERE coalesce(same.scope, '') = coalesce(f.scope, '') AND coalesce(same.when, '') = coalesce(f.when, '')
+                RETURN coalesce(same, f)
+              } AS fact
+              WITH DISTINCT fact, elementId(fact) AS key
+              DETACH DELETE fact
+              RETURN collect(key)[..100] AS facts, count(key) AS count
+            }
+            CALL () {
+              UNWIND $entities AS name MATCH (:Entity {name: name})-[r:!ABOUT]-(:Entity) WITH DISTINCT r DELETE r
+            }
+            CALL () {
+              UNWIND $entities AS name
+              MATCH (e:Entity {name: name}) WHERE NOT EXISTS { (e)<-[:ABOUT]-(:Fact) }
+              WITH e, elementId(e) AS key
+              DETACH DELETE e
+              RETURN collect(key) AS entities
+            }
+            RETURN (entities + facts)[..100], count\
+            """;
+
+    private static final String EXISTING_LINKS =
+            """
+            UNWIND $links AS link
+            WITH link WHERE EXISTS { (:Entity {name: link[0]})-[:$(link[1])]->(:Entity {name: link[2]}) }
+            RETURN link\
+            """;
+
+    private final List<Long> ids;
+    private final List<String> entities;
+    private final List<Link> links;
+
+    Forget(Memory.Forget request) {
+        ids =
+                Arguments.list("facts", request.facts(), Arguments.ITEMS_MAX).stream()
+                        .map(Arguments::number)
+                        .toList();
+        entities = Arguments.names("entities", request.entities(), Arguments.ITEMS_MAX);
+        links = Arguments.links(request.links());
+        if (ids.isEmpty() && entities.isEmpty() && links.isEmpty()) {
+            throw Call.invalid("There is nothing to forget: give 'facts', 'entities' or 'links'");
+        }
+    }
+
+    @Override
+    Optional<Result> attempt(Attempt attempt) {
+        var names = new EntityNames(attempt.view());
+        List<StoredFact> facts =
+                attempt.withIds(ids).stream()
+                        .flatMap(fact -> attempt.withCopies(fact).stream())
+                        .toList();
+        Map<String, List<String>> spellings = names.spellings(entities);
+        attempt.requireNone(
+                entities.stream()
+                        .filter(name -> List.of().equals(spellings.get(name)))
+                        .map("'%s'"::formatted)
+                        .toList());
+        List<String> stored =
+                names.withJoined(spellings.values().stream().flatMap(List::stream).toList());
+        List<String> similar =
+                names.resembling(entities).values().stream()
+                        .flatMap(List::stream)
+                        .filter(name -> !stored.contains(name))
+                        .distinct()
+                        .limit(Arguments.NAMES_MAX)
+                        .toList();
+        Map<String, Object> parameters =
+                Map.of(
+                        "facts",
+                        facts.stream().map(StoredFact::key).toList(),
+                        "entities",
+                        stored,
+                        "links",
+                        storedLinks(attempt));
+        return attempt.write(STATEMENT, facts, parameters)
+                .map(row ->
+                        new Result(
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                stored,
+                                similar,
+                                StoredFact.strings(row.getFirst()),
+                                (Long) Objects.requireNonNull(row.getLast()),
+                                true));
+    }
+
+    /** The links between all spellings of their ends. */
+    private List<Object> storedLinks(Attempt attempt) {
+        Map<String, List<String>> spellings =
+                new EntityNames(attempt.view())
+                        .spellings(
+                                links.stream()
+                                        .flatMap(link -> Stream.of(link.from(), link.to()))
+                                        .toList());
+        var stored = new ArrayList<Object>();
+        var unknown = new ArrayList<String>();
+        for (Link link : links) {
+            List<List<String>> possible =
+                    spellings.getOrDefault(link.from(), List.of()).stream()
+                            .flatMap(from ->
+                                    spellings.getOrDefault(link.to(), List.of()).stream()
+                                            .map(to -> List.of(from, link.type(), to)))
+                            .toList();
+            if (!stored.addAll(attempt.view().column(EXISTING_LINKS, Map.of("links", possible)))) {
+                unknown.add("'%s %s %s'".formatted(link.from(), link.type(), link.to()));
+            }
+        }
+        attempt.requireNone(unknown);
+        return stored;
+    }
+
+    @Override
+    Result repeated(Attempt attempt) {
+        return new Result(
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, false);
+    }
+}

@@ -1,0 +1,205 @@
+package dev.hedgerow.memory;
+
+import dev.hedgerow.api.Memory;
+import dev.hedgerow.api.Memory.Link;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.Schema;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Answers a request for facts from one state of a memory. */
+record Recall(MemoryView view) {
+    private static final int FACTS = 10;
+    private static final int BRIEF_FACTS = 20;
+    private static final int ENTITIES_MAX = 20;
+    private static final int LINKS_MAX = 30;
+
+    private static final String MAIN_ENTITIES =
+            """
+            MATCH (e:Entity) WHERE e.name IS :: STRING NOT NULL
+            WITH e, COUNT { (e)<-[:ABOUT]-(f) WHERE f.scope IS NULL OR f.scope = $scope }
+              + COUNT { (e)-[:!ABOUT]-() } AS uses
+            WHERE uses > 0
+            RETURN left(e.name, %d) ORDER BY uses DESC, e.name LIMIT %d\
+            """
+                    .formatted(Arguments.NAME_MAX, ENTITIES_MAX);
+
+    /**
+     * The facts of an answer.
+     *
+     * @param more the number of others
+     */
+    record Page(List<StoredFact> facts, long more) {
+        /**
+         * The first of some facts. Two agents can have remembered one text, which is returned once.
+         */
+        static Page of(Stream<StoredFact> ordered, int limit, long total) {
+            var distinct = new LinkedHashMap<List<Object>, StoredFact>();
+            List<StoredFact> all = ordered.distinct().toList();
+            all.forEach(fact -> distinct.putIfAbsent(fact.statement(), fact));
+            List<StoredFact> first = distinct.values().stream().limit(limit).toList();
+            return new Page(
+                    first, Math.max(total - all.size(), 0) + distinct.size() - first.size());
+        }
+    }
+
+    /** The result has no notices. */
+    Memory.Recalled run(Memory.Recall request) {
+        int limit = request.limit().orElse(FACTS);
+        if (limit < 1 || limit > Arguments.ITEMS_MAX) {
+            throw Call.invalid("'limit' is 1 to %d".formatted(Arguments.ITEMS_MAX));
+        }
+        Optional<String> query =
+                Arguments.optional(request.query()).map(text -> Arguments.text("query", text));
+        Optional<Period> when = Arguments.period(request.when());
+        List<String> asked = Arguments.names("about", request.about(), Arguments.NAMES_MAX);
+        var names = new EntityNames(view);
+        Map<String, List<String>> matches = names.resembling(asked);
+        List<String> about =
+                names.withJoined(matches.values().stream().flatMap(List::stream).toList());
+        var warnings = new ArrayList<String>();
+        if (about.isEmpty() && !asked.isEmpty()) {
+            warnings.add("No entity has such a name, so all facts were searched for it.");
+            query = Optional.of(String.join(" ", asked) + query.map(" "::concat).orElse(""));
+        } else if (matches.containsValue(List.of())) {
+            matches.values().removeIf(found -> !found.isEmpty());
+            warnings.add(
+                    "No entity has the name %s.".formatted(String.join(", or ", matches.keySet())));
+        }
+        Optional<Question> question = query.map(Question::of);
+        Map<String, Double> named = question.map(names::namedBy).orElse(Map.of());
+        Page page =
+                question.isPresent()
+                        ? Page.of(
+                                ranked(question.get(), about, named, request, warnings).stream(),
+                                limit,
+                                0)
+                        : newest(about, when, limit);
+        List<String> entities =
+                question.isEmpty() && about.isEmpty() && when.isEmpty()
+                        ? StoredFact.strings(view.column(MAIN_ENTITIES, Map.of()))
+                        : page.facts().stream()
+                                .flatMap(fact -> fact.about().stream())
+                                .distinct()
+                                .limit(ENTITIES_MAX)
+                                .toList();
+        List<String> linked =
+                Stream.of(about, EntityNames.whole(named), entities)
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList();
+        List<Link> links =
+                new LinkSearch(view, question)
+                        .find(linked.isEmpty() ? List.copyOf(named.keySet()) : linked);
+        warnings.addAll(
+                view.memory()
+                        .core()
+                        .staleness()
+                        .of(
+                                view.memory().graph(),
+                                view.at(),
+                                view.answer("RETURN 1", Map.of()).commit()));
+        return new Memory.Recalled(
+                view.shown(page.facts()),
+                page.more(),
+                about,
+                entities,
+                links.stream().limit(LINKS_MAX).toList(),
+                Math.max(0, links.size() - LINKS_MAX),
+                List.of(),
+                warnings);
+    }
+
+    Page brief() {
+        return newest(List.of(), Optional.empty(), BRIEF_FACTS);
+    }
+
+    private Page newest(List<String> about, Optional<Period> when, int limit) {
+        var timeline = new Timeline(view, about);
+        List<StoredFact> leading =
+                when.map(List::of)
+                        .map(periods ->
+                                timeline.within(periods, timeline.during(periods, Ranking.DEPTH)))
+                        .orElseGet(() -> about.isEmpty() ? view.pinned() : List.of());
+        int pinned =
+                when.isEmpty()
+                        ? (int) leading.stream().map(StoredFact::statement).distinct().count()
+                        : 0;
+        return Page.of(
+                Stream.concat(
+                        timeline.newestFirst(leading).stream(),
+                        timeline.newest(pinned + limit).stream()),
+                pinned + limit,
+                timeline.count());
+    }
+
+    private List<StoredFact> ranked(
+            Question question,
+            List<String> about,
+            Map<String, Double> named,
+            Memory.Recall request,
+            List<String> warnings) {
+        Core core = view.memory().core();
+        Optional<LabelRule> meaning;
+        try (GraphView state = core.queries().releases().view(view.memory().graph(), view.at())) {
+            meaning =
+                    MemorySchema.meaning(state.schema())
+                            .filter(_ -> !request.wordsOnly().orElse(false));
+        }
+        var ranking = new Ranking(view, question, about);
+        ranking.addWords();
+        meaning.ifPresent(index -> ranking.addMeaning(index, embed(question.text(), index)));
+        LocalDate today = LocalDate.ofInstant(core.environment().clock().instant(), ZoneOffset.UTC);
+        ranking.addEntitiesAndTimes(
+                named,
+                Arguments.period(request.when())
+                        .map(List::of)
+                        .orElseGet(() -> question.periods(today)));
+        List<StoredFact> best = ranking.best();
+        if (best.isEmpty() && meaning.isEmpty()) {
+            warnings.add(
+                    "Only words were compared, not meaning. Try other words, 'about', or no arguments.");
+        }
+        return best;
+    }
+
+    private VectorValue embed(String query, LabelRule index) {
+        Optional<String> model = Schema.EmbeddedProperty.of(index).orElseThrow().model();
+        String advice = " Recall again with words_only, and tell the user.";
+        if (!view.memory().core().queries().hasModel(model)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "This memory is searched by meaning, but the node lacks the embedding model%s: it needs --embedding-model, or the setting embedding-models."
+                                    .formatted(model.map(" "::concat).orElse(""))
+                            + advice);
+        }
+        try {
+            return new VectorValue(
+                    view.memory()
+                            .core()
+                            .queries()
+                            .embed(
+                                    query,
+                                    model,
+                                    view.memory().principal().account(),
+                                    MemoryBranch.TIMEOUT));
+        } catch (HedgerowException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    e.failure(),
+                    "The embedding model has failed: %s.%s".formatted(e.getMessage(), advice));
+        }
+    }
+}

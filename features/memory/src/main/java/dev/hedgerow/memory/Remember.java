@@ -1,0 +1,368 @@
+package dev.hedgerow.memory;
+
+import dev.hedgerow.api.Excerpts;
+import dev.hedgerow.api.Memory;
+import dev.hedgerow.api.Memory.Link;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.search.Folding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adds and replaces facts, and adds links. A known text only gains what the request says about it.
+ */
+final class Remember extends MemoryWrite {
+    private static final int PINNED_MAX = 30;
+    private static final int SIMILAR_MAX = 3;
+
+    /** The Dice coefficient of their terms from which two texts are similar. */
+    private static final double SIMILAR = 0.5;
+
+    private static final String STATEMENT =
+            """
+            CALL () { UNWIND $deleted AS key MATCH (f:Fact) WHERE elementId(f) = key DETACH DELETE f }
+            CALL () {
+              UNWIND $updated AS each
+              MATCH (f:Fact) WHERE elementId(f) = each.key
+              SET f += each.values
+              FOREACH (name IN each.about | MERGE (e:Entity {name: name}) MERGE (f)-[:ABOUT]->(e))
+            }
+            CALL () {
+              UNWIND $created AS each
+              CREATE (f:Fact) SET f += each.values
+              FOREACH (name IN each.about | MERGE (e:Entity {name: name}) CREATE (f)-[:ABOUT]->(e))
+              RETURN collect(id(f)) AS ids
+            }
+            CALL () {
+              UNWIND $links AS link
+              MERGE (a:Entity {name: link[0]})
+              MERGE (b:Entity {name: link[2]})
+              MERGE (a)-[:$(link[1])]->(b)
+            }
+            RETURN ids\
+            """;
+
+    /**
+     * A fact of the request.
+     *
+     * @param isEverywhere whether it asks for no scope
+     */
+    private record Given(
+            String text,
+            List<String> about,
+            List<Long> replaces,
+            Optional<Period> when,
+            Optional<Boolean> pinned,
+            boolean isEverywhere) {
+        Optional<String> scope(MemoryView view) {
+            return view.scope().filter(_ -> !isEverywhere);
+        }
+    }
+
+    private final List<Given> given = new ArrayList<>();
+    private final List<Link> links;
+
+    Remember(Memory.Remember request) {
+        var replaced = new HashSet<Long>();
+        for (Memory.NewFact fact : Arguments.list("facts", request.facts(), Arguments.ITEMS_MAX)) {
+            List<Long> replaces =
+                    Arguments.list("replaces", fact.replaces(), Arguments.NAMES_MAX).stream()
+                            .map(Arguments::number)
+                            .distinct()
+                            .toList();
+            given.add(
+                    new Given(
+                            Arguments.text("fact", fact.text()),
+                            Arguments.names("about", fact.about(), Arguments.NAMES_MAX),
+                            // A fact can be split in two, of which the first takes its place.
+                            replaces.stream().filter(replaced::add).toList(),
+                            Arguments.period(fact.when()),
+                            fact.pinned(),
+                            fact.everywhere().orElse(false)));
+        }
+        links = new ArrayList<>(Arguments.links(request.links()));
+        List<String> same = Arguments.names("same", request.same(), Arguments.NAMES_MAX);
+        if (same.size() == 2) {
+            links.add(new Link(same.getFirst(), MemorySchema.SAME_AS, same.getLast()));
+        } else if (!same.isEmpty()) {
+            throw Call.invalid(
+                    "'same' takes two different names of one entity: join more of them in several calls");
+        }
+        if (given.isEmpty() && links.isEmpty()) {
+            throw Call.invalid("There is nothing to remember: give 'facts', 'links' or 'same'");
+        }
+    }
+
+    @Override
+    Optional<Result> attempt(Attempt attempt) {
+        var plan = new Plan(attempt);
+        // Replacements come first, so that no other text is taken for known in a fact that changes.
+        var drafts = new LinkedHashMap<Given, FactDraft>();
+        given.stream()
+                .filter(fact -> !fact.replaces().isEmpty())
+                .forEach(fact -> drafts.put(fact, plan.replace(fact)));
+        given.forEach(fact -> drafts.computeIfAbsent(fact, plan::add));
+        plan.requireFewPins();
+        List<FactDraft> created =
+                plan.drafts.stream().filter(draft -> draft.stored().isEmpty()).toList();
+        List<Memory.Fact> similar = attempt.view().shown(plan.similar());
+        return attempt.write(STATEMENT, plan.read.values(), plan.parameters(created))
+                .map(row -> {
+                    Function<FactDraft, String> id =
+                            draft ->
+                                    Arguments.id(
+                                            draft.stored()
+                                                    .map(StoredFact::id)
+                                                    .orElseGet(() ->
+                                                            (Long)
+                                                                    MemoryBranch.list(row, 0)
+                                                                            .get(
+                                                                                    created.indexOf(
+                                                                                            draft))));
+                    return new Result(
+                            given.stream().map(drafts::get).map(id).toList(),
+                            plan.known.stream().map(id).toList(),
+                            similar,
+                            List.of(),
+                            List.of(),
+                            plan.deleted.stream().limit(Arguments.ITEMS_MAX).toList(),
+                            plan.deleted.size(),
+                            given.stream().anyMatch(fact -> !fact.replaces().isEmpty()));
+                });
+    }
+
+    /** Another conversation can have forgotten a fact since, which then has no id. */
+    @Override
+    Result repeated(Attempt attempt) {
+        List<String> ids =
+                given.stream()
+                        .map(fact ->
+                                fact.replaces().stream()
+                                        .findFirst()
+                                        .or(() ->
+                                                attempt.neighbours(fact.text()).stream()
+                                                        .filter(each ->
+                                                                isKnownAs(
+                                                                        fact,
+                                                                        attempt.view(),
+                                                                        new FactDraft(each)))
+                                                        .map(StoredFact::id)
+                                                        .min(Comparator.naturalOrder()))
+                                        .map(Arguments::id)
+                                        .orElse(""))
+                        .toList();
+        return new Result(ids, List.of(), List.of(), List.of(), List.of(), List.of(), 0, false);
+    }
+
+    private static boolean isKnownAs(Given fact, MemoryView view, FactDraft other) {
+        return other.says(fact.text(), fact.scope(view), fact.when());
+    }
+
+    /** The changes of one attempt. */
+    private final class Plan {
+        private final Attempt attempt;
+        private final MemoryView view;
+        private final List<FactDraft> drafts = new ArrayList<>();
+        private final Set<FactDraft> known = new LinkedHashSet<>();
+        private final Set<String> deleted = new LinkedHashSet<>();
+
+        /** The stored facts that change, by element id. */
+        private final Map<String, StoredFact> read = new LinkedHashMap<>();
+
+        private final Map<StoredFact, Double> similarities = new LinkedHashMap<>();
+
+        Plan(Attempt attempt) {
+            this.attempt = attempt;
+            this.view = attempt.view();
+        }
+
+        FactDraft replace(Given fact) {
+            List<StoredFact> named = attempt.withIds(fact.replaces());
+            // A copy that another fact of the request replaces is left to that one.
+            List<StoredFact> all =
+                    named.stream()
+                            .flatMap(each -> attempt.withCopies(each).stream())
+                            .distinct()
+                            .filter(each ->
+                                    named.contains(each)
+                                            || (!read.containsKey(each.key())
+                                                    && given.stream()
+                                                            .noneMatch(other ->
+                                                                    other.replaces()
+                                                                            .contains(each.id()))))
+                            .toList();
+            all.forEach(each -> read.put(each.key(), each));
+            all.stream().skip(1).forEach(each -> deleted.add(each.key()));
+            var draft = new FactDraft(all.getFirst());
+            draft.replace(
+                    fact.text(),
+                    fact.when(),
+                    all,
+                    view.onMain().withKeys(all.stream().map(StoredFact::key).toList()));
+            if (fact.isEverywhere()) {
+                draft.leaveScope();
+            }
+            drafts.add(draft);
+            noteSimilar(fact, attempt.neighbours(fact.text()));
+            return draft.gain(fact.about(), fact.when(), fact.pinned());
+        }
+
+        FactDraft add(Given fact) {
+            FactDraft draft =
+                    drafts.stream()
+                            .filter(each -> isKnownAs(fact, view, each))
+                            .findFirst()
+                            .orElseGet(() -> knownOrNew(fact));
+            return draft.gain(fact.about(), fact.when(), fact.pinned());
+        }
+
+        private FactDraft knownOrNew(Given fact) {
+            List<StoredFact> neighbours = attempt.neighbours(fact.text());
+            Optional<StoredFact> same =
+                    neighbours.stream()
+                            .filter(each ->
+                                    !read.containsKey(each.key())
+                                            && isKnownAs(fact, view, new FactDraft(each)))
+                            .filter(this::isRecalled)
+                            .min(
+                                    Comparator.comparing((StoredFact each) ->
+                                                    !each.when().equals(fact.when()))
+                                            .thenComparingLong(StoredFact::id));
+            FactDraft draft =
+                    same.map(FactDraft::new)
+                            .orElseGet(() -> new FactDraft(fact.text(), fact.scope(view)));
+            drafts.add(draft);
+            if (same.isPresent()) {
+                read.put(same.get().key(), same.get());
+                known.add(draft);
+            } else {
+                noteSimilar(fact, neighbours);
+            }
+            return draft;
+        }
+
+        /**
+         * During a conflict, the branch can still have a text that {@code main} has deleted or
+         * replaced.
+         */
+        private boolean isRecalled(StoredFact fact) {
+            try {
+                return attempt.unmerged().isEmpty()
+                        || view.after(attempt.unmerged()).withKeys(List.of(fact.key())).stream()
+                                .anyMatch(each -> each.text().equals(fact.text()));
+            } catch (HedgerowException _) {
+                // Without the preview, a second copy of a fact is better than none.
+                return false;
+            }
+        }
+
+        private void noteSimilar(Given fact, List<StoredFact> neighbours) {
+            Question own = Question.of(fact.text());
+            for (StoredFact other : neighbours) {
+                Set<String> terms = Question.of(other.text()).terms();
+                double dice =
+                        2
+                                * own.share(terms)
+                                * terms.size()
+                                / Math.max(1, terms.size() + own.terms().size());
+                if (dice >= SIMILAR) {
+                    similarities.merge(other, dice, Math::max);
+                }
+            }
+        }
+
+        List<StoredFact> similar() {
+            return Recall.Page.of(
+                            similarities.entrySet().stream()
+                                    .filter(each -> !read.containsKey(each.getKey().key()))
+                                    .sorted(
+                                            Map.Entry.<StoredFact, Double>comparingByValue()
+                                                    .reversed())
+                                    .map(Map.Entry::getKey),
+                            SIMILAR_MAX,
+                            0)
+                    .facts();
+        }
+
+        void requireFewPins() {
+            for (Optional<String> scope :
+                    drafts.stream()
+                            .filter(FactDraft::gainsPin)
+                            .map(FactDraft::scope)
+                            .distinct()
+                            .toList()) {
+                List<StoredFact> pinned =
+                        view.pinned().stream().filter(each -> each.scope().equals(scope)).toList();
+                long after =
+                        pinned.stream().filter(each -> !read.containsKey(each.key())).count()
+                                + drafts.stream()
+                                        .filter(each ->
+                                                each.isPinned() && each.scope().equals(scope))
+                                        .count();
+                if (after > PINNED_MAX) {
+                    throw Call.invalid(
+                            "At most %d facts are pinned, and this would make %d; nothing was changed. Do not pin it, or remember another one again with pinned: false. Pinned are: %s"
+                                    .formatted(
+                                            PINNED_MAX,
+                                            after,
+                                            pinned.stream()
+                                                    .map(each ->
+                                                            "%s '%s'"
+                                                                    .formatted(
+                                                                            Arguments.id(each.id()),
+                                                                            Excerpts.cut(
+                                                                                    each.text(),
+                                                                                    120)))
+                                                    .collect(Collectors.joining(", "))));
+                }
+            }
+        }
+
+        Map<String, Object> parameters(List<FactDraft> created) {
+            List<String> names =
+                    Stream.concat(
+                                    given.stream().flatMap(fact -> fact.about().stream()),
+                                    links.stream()
+                                            .flatMap(link -> Stream.of(link.from(), link.to())))
+                            .toList();
+            // A new name keeps the spelling that it has first in the request.
+            var spelt = new HashMap<String, String>();
+            new EntityNames(view)
+                    .spellings(names)
+                    .forEach((name, stored) ->
+                            spelt.putIfAbsent(
+                                    Folding.caseless(name),
+                                    stored.isEmpty() ? name : stored.getFirst()));
+            Function<String, String> spelling =
+                    name -> spelt.getOrDefault(Folding.caseless(name), name);
+            return Map.of(
+                    "deleted", List.copyOf(deleted),
+                    "created", created.stream().map(draft -> draft.parameter(spelling)).toList(),
+                    "updated",
+                            drafts.stream()
+                                    .filter(draft -> draft.stored().isPresent())
+                                    .map(draft -> draft.parameter(spelling))
+                                    .toList(),
+                    "links",
+                            links.stream()
+                                    .map(link ->
+                                            List.of(
+                                                    spelling.apply(link.from()),
+                                                    link.type(),
+                                                    spelling.apply(link.to())))
+                                    .toList());
+        }
+    }
+}

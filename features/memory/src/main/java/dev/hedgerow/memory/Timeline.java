@@ -1,0 +1,132 @@
+package dev.hedgerow.memory;
+
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.schema.OpenRow;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Finds facts by time. The id of a remembered fact begins with the time of its creation (UUID
+ * version 7), but a writer can choose it, and a replacement keeps it. So ids only select
+ * candidates, and commits decide.
+ *
+ * @param about if there are any, only facts about these entities count
+ */
+record Timeline(MemoryView view, List<String> about) {
+    /** The changes at the end of the log among which replaced and imported facts are found. */
+    private static final int LOGGED = 1_000;
+
+    private static final String LAST_CREATED =
+            "WITH f, elementId(f) AS id ORDER BY CASE substring(id, 14, 1) WHEN '7' THEN id ELSE '' END DESC LIMIT $limit";
+
+    /** As strings, a year or month sorts before its days, and with a tilde after them. */
+    private static final String DURING =
+            """
+            WITH f, split(toStringOrNull(f.when), '/') AS ends
+            WHERE any(each IN $periods WHERE CASE WHEN ends IS NULL
+              THEN each.firstId <= elementId(f) < each.nextId
+              ELSE ends[0] <= each.last AND ends[-1] + '~' >= each.first END)
+            """;
+
+    /** Binds {@code f} to each fact. */
+    private String all() {
+        return (about.isEmpty()
+                        ? "MATCH (f:Fact)"
+                        : "UNWIND $about AS name MATCH (:Entity {name: name})<-[:ABOUT]-(f:Fact) WITH DISTINCT f")
+                + " WHERE "
+                + StoredFact.IS_VISIBLE
+                + "\n";
+    }
+
+    long count() {
+        return (Long) view.column(all() + "RETURN count(f)", Map.of("about", about)).getFirst();
+    }
+
+    /** So many facts or more, if they exist, the newest first. */
+    List<StoredFact> newest(int limit) {
+        // Copies of a text are shown once.
+        int depth = 2 * limit;
+        var facts =
+                new LinkedHashSet<>(
+                        view.facts(
+                                all() + LAST_CREATED,
+                                Map.of("about", about, "limit", (long) depth)));
+        if (facts.size() == depth) {
+            List<String> keys =
+                    view.memory().graph().lastWritten(view.at(), LOGGED).stream()
+                            .filter(node -> node.type().equals(OpenRow.NODE))
+                            .map(node -> node.key().getFirst().toString())
+                            .toList();
+            facts.addAll(
+                    view.facts(
+                            """
+                            UNWIND $keys AS key MATCH (f:Fact) WHERE elementId(f) = key AND %s
+                              AND ($about = [] OR EXISTS { (f)-[:ABOUT]->(e:Entity) WHERE e.name IN $about })
+                            WITH f LIMIT $limit\
+                            """
+                                    .formatted(StoredFact.IS_VISIBLE),
+                            Map.of("keys", keys, "about", about, "limit", (long) depth)));
+        }
+        return newestFirst(facts);
+    }
+
+    List<StoredFact> newestFirst(Collection<StoredFact> facts) {
+        Map<String, Commit> origins = view.origins(facts);
+        return facts.stream()
+                .sorted(
+                        Comparator.<StoredFact>comparingLong(fact ->
+                                        Optional.ofNullable(origins.get(fact.key()))
+                                                .map(commit -> commit.id().value())
+                                                .orElse(0L))
+                                .thenComparing(StoredFact::key)
+                                .reversed())
+                .toList();
+    }
+
+    /** Candidates for {@link #within}. */
+    List<StoredFact> during(List<Period> periods, int limit) {
+        List<Map<String, String>> bounds =
+                periods.stream()
+                        .map(each ->
+                                Map.of(
+                                        "first", each.first().toString(),
+                                        "last", each.last().toString(),
+                                        "firstId", firstId(each.first()),
+                                        "nextId", firstId(each.last().plusDays(1))))
+                        .toList();
+        return view.facts(
+                all() + DURING + LAST_CREATED,
+                Map.of("about", about, "periods", bounds, "limit", (long) limit));
+    }
+
+    private static String firstId(LocalDate day) {
+        long millis = Math.max(0, day.atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
+        return new UUID(millis << 16, 0).toString();
+    }
+
+    /** Those of some facts whose time, or else whose commit in UTC, overlaps one of the periods. */
+    List<StoredFact> within(List<Period> periods, Collection<StoredFact> facts) {
+        Map<String, Commit> origins =
+                view.origins(facts.stream().filter(fact -> fact.when().isEmpty()).toList());
+        return facts.stream()
+                .filter(fact ->
+                        fact.when()
+                                .or(() ->
+                                        Optional.ofNullable(origins.get(fact.key()))
+                                                .map(commit ->
+                                                        Period.of(
+                                                                LocalDate.ofInstant(
+                                                                        commit.time(),
+                                                                        ZoneOffset.UTC))))
+                                .filter(time -> periods.stream().anyMatch(time::overlaps))
+                                .isPresent())
+                .toList();
+    }
+}

@@ -1,0 +1,19 @@
+/**
+ * An open graph as the memory of agents (decisions 0120 and 0140): {@code (:Fact {text, scope?,
+ * when?, pinned?, earlier?})-[:ABOUT]->(:Entity {name})}, and links between entities.
+ *
+ * <p>A fact has a random id, so agents that add facts never conflict. A replacement updates it, so
+ * two replacements do. An entity is unique by its name, from which its id is derived, so merges
+ * join it. Times and authors are those of the commits.
+ *
+ * <p>The graph is ordinary, and a writer with other tools can store anything in it. So every reader
+ * here checks the types of the properties, and cuts their lengths.
+ *
+ * <p>{@code MemoryResource} has the routes. {@code Remember}, {@code Forget} and {@code Recall} run
+ * Cypher with the caller's rights on a {@code MemoryView}. {@code FactChanges} shows a review as
+ * facts.
+ */
+@NullMarked
+package dev.hedgerow.memory;
+
+import org.jspecify.annotations.NullMarked;

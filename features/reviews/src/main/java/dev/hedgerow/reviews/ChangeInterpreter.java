@@ -1,0 +1,65 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.core.ChangedRow;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.schema.Schema;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads changed rows in the terms of the feature that owns a graph, such as the facts of a memory.
+ * A review shows these entries unfolded and leaves each out as a whole, and a rule counts them. The
+ * merge and its digest stay those of the rows.
+ */
+public interface ChangeInterpreter {
+    /** An upper bound of the rows of an entry, by which a rule declines a large review unread. */
+    int ROWS_PER_ENTRY = 41;
+
+    boolean appliesTo(Schema schema);
+
+    /**
+     * @param target the state before the changes
+     * @param refused {@linkplain Entry#line lines} that reviewers have left out or rejected earlier
+     */
+    Interpretation interpret(List<ChangedRow> rows, GraphView target, List<String> refused);
+
+    /**
+     * What is made of the rows. Those that it does not name are shown as in any review.
+     *
+     * @param entries in the order in which they are read
+     * @param implied nodes that come and go with their relationships, which are in entries
+     */
+    record Interpretation(List<Entry> entries, Set<EntityKey> implied) {
+        static final Interpretation NONE = new Interpretation(List.of(), Set.of());
+
+        /** The rows of the entries, and the implied ones. */
+        Set<EntityKey> rows() {
+            var all = new HashSet<>(implied);
+            entries.forEach(entry -> all.addAll(entry.rows()));
+            return all;
+        }
+    }
+
+    /**
+     * One change that a person accepts or refuses.
+     *
+     * @param rows the first gives the entry its id, and is the node that an erasure takes
+     * @param line a short form, for the record of what was left out
+     * @param text all of the view, for a terminal
+     * @param objection why no rule may merge it, as a sentence without values
+     * @param attachesFreely whether a rule allows its relationships at existing nodes
+     */
+    record Entry(
+            List<EntityKey> rows,
+            Change.Kind kind,
+            ChangeView.Entry view,
+            String line,
+            String text,
+            Optional<String> objection,
+            boolean attachesFreely) {}
+}
