@@ -138,6 +138,6 @@ final class Forget extends MemoryWrite {
     @Override
     Result repeated(Attempt attempt) {
         return new Result(
-                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, false);
+                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, true);
     }
 }

@@ -139,7 +139,7 @@ final class Remember extends MemoryWrite {
                             List.of(),
                             plan.deleted.stream().limit(Arguments.ITEMS_MAX).toList(),
                             plan.deleted.size(),
-                            given.stream().anyMatch(fact -> !fact.replaces().isEmpty()));
+                            replaces());
                 });
     }
 
@@ -163,7 +163,12 @@ final class Remember extends MemoryWrite {
                                         .map(Arguments::id)
                                         .orElse(""))
                         .toList();
-        return new Result(ids, List.of(), List.of(), List.of(), List.of(), List.of(), 0, false);
+        return new Result(
+                ids, List.of(), List.of(), List.of(), List.of(), List.of(), 0, replaces());
+    }
+
+    private boolean replaces() {
+        return given.stream().anyMatch(fact -> !fact.replaces().isEmpty());
     }
 
     private static boolean isKnownAs(Given fact, MemoryView view, FactDraft other) {

@@ -120,8 +120,9 @@ public final class StandingBranches {
             MergeRequest merge = review.merge(Map.of());
             MergePreview proposed = preview(core, principal, graph, merge);
             MergePreview whole = preview(core, principal, graph, merge.part(Optional.empty()));
+            // The digest does not cover the values in a conflict.
             return proposed.digest().equals(whole.digest())
-                    && proposed.inConflict() == whole.inConflict();
+                    && proposed.inConflict() + whole.inConflict() == 0;
         } catch (HedgerowException e) {
             if (e.failure() != Failure.HISTORY_GONE) {
                 throw e;

@@ -25,6 +25,7 @@ import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.memory.Memories;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.reviews.Reviews;
 import dev.hedgerow.store.Store;
@@ -102,7 +103,7 @@ final class SimulatedServer {
         List<Feature> features =
                 List.of(
                         automation,
-                        new Reviews(core, automation.events(), uploads),
+                        new Reviews(core, automation.events(), uploads, Memories.interpreter()),
                         new AccessControl(
                                 core,
                                 new AccessControl.Settings(hosts, Duration.ofDays(400), false)));

@@ -96,6 +96,40 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
             return changes.stream().filter(row -> text(row).equals(text)).findFirst().orElseThrow();
         }
 
+        /** The groups that a person reads. */
+        List<JsonNode> groups() {
+            return memory.get("/reviews/%s/groups?limit=1000".formatted(id))
+                    .get("groups")
+                    .valueStream()
+                    .toList();
+        }
+
+        List<String> texts() {
+            return groups().stream().map(group -> group.get("text").asString()).toList();
+        }
+
+        /** The only group with a text. */
+        JsonNode group(String text) {
+            List<JsonNode> found =
+                    groups().stream()
+                            .filter(group -> group.get("text").asString().contains(text))
+                            .toList();
+            assertThat(found).hasSize(1);
+            return found.getFirst();
+        }
+
+        Answer leaveOut(String text, boolean erases) {
+            return act(
+                    "leave-out",
+                    Map.of(
+                            "ids",
+                            List.of(group(text).get("id")),
+                            "ifFrom",
+                            effect.get("fromCommit"),
+                            "erase",
+                            erases));
+        }
+
         Answer merge() {
             return act(
                     "merge",
@@ -154,9 +188,35 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
     /**
      * @param isOverHttp whether its writes propose, because its conversations have no end
      */
-    record Agent(LiveMemory memory, String token, boolean isOverHttp) {
+    record Agent(LiveMemory memory, String token, boolean isOverHttp, String scope) {
+        Agent(LiveMemory memory, String token, boolean isOverHttp) {
+            this(memory, token, isOverHttp, "");
+        }
+
         Agent overHttp() {
-            return new Agent(memory, token, true);
+            return new Agent(memory, token, true, scope);
+        }
+
+        Agent in(String project) {
+            return new Agent(memory, token, isOverHttp, project);
+        }
+
+        /** Returns the whole answer. */
+        JsonNode store(Map<String, ?> fact) {
+            return call("remember", Map.of("facts", List.of(fact)));
+        }
+
+        /** Returns the id of the fact. */
+        String replace(String text, String... ids) {
+            return store(Map.of("text", text, "replaces", List.of(ids))).at("/ids/0").asString();
+        }
+
+        void publish() {
+            ok(memory.read(propose()).merge());
+        }
+
+        List<String> ask(String question) {
+            return recall(Map.of("query", question));
         }
 
         JsonNode send(String method, Map<String, ?> params) {
@@ -167,7 +227,9 @@ record LiveMemory(Supplier<LiveServer> server, String name) {
                                     "POST",
                                     "/mcp/memory/"
                                             + memory.name()
-                                            + (isOverHttp ? "" : "?propose=false"),
+                                            + "?scope="
+                                            + scope
+                                            + (isOverHttp ? "" : "&propose=false"),
                                     Map.of(
                                             "jsonrpc", "2.0", "id", 1, "method", method, "params",
                                             params)))

@@ -4,6 +4,8 @@ import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.schema.Schemas;
@@ -14,16 +16,15 @@ import dev.hedgerow.server.live.memory.LiveMemory.Reading;
 import dev.hedgerow.testsupport.EmbeddingServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,37 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The tools of a memory, and reviews that cover a standing branch up to a commit. */
-@Timeout(120)
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SystemTier
-final class MemoryTest {
-    private static final Map<String, ?> ALL = Map.of("limit", 100);
-    private final AtomicInteger serial = new AtomicInteger();
-    private LiveServer server;
-    private LiveMemory memory;
-    private Agent robin;
-    private Agent wren;
-
-    @BeforeAll
-    void start(@TempDir Path folder) throws IOException {
-        server = new LiveServer(folder);
-    }
-
-    @AfterAll
-    void stop() {
-        server.close();
-    }
-
-    @BeforeEach
-    void create() {
-        memory = LiveMemory.reviewed(() -> server, "m" + serial.incrementAndGet());
-        robin = memory.agent("robin");
-        wren = memory.agent("wren");
-    }
-
-    private void publish(Agent agent) {
-        ok(memory.read(agent.propose()).merge());
-    }
+final class MemoryTest extends MemoryFixture {
 
     private static List<String> tools(Agent agent) {
         return agent.send("tools/list", Map.of())
@@ -156,7 +128,7 @@ final class MemoryTest {
                                         "branches",
                                         "only/this$")),
                         false);
-        assertThat(tools(reader)).containsExactly("recall", "query");
+        assertThat(tools(reader)).containsExactly("recall");
         administrator.remember("Administrators are reviewed too.");
         narrow.remember("One branch is enough.");
         assertThat(memory.main()).isEmpty();
@@ -167,7 +139,7 @@ final class MemoryTest {
                 .contains("only/this");
 
         ok(memory.person("PUT", "/branches/main", Map.of("protected", false)));
-        assertThat(tools(administrator)).containsExactly("remember", "recall", "forget", "query");
+        assertThat(tools(administrator)).containsExactly("remember", "recall", "forget");
         administrator.remember("Now it goes to main.");
         assertThat(reader.recall(Map.of("query", "what goes where?")))
                 .containsExactly("Now it goes to main.");
@@ -235,11 +207,6 @@ final class MemoryTest {
         assertThat(robin.recall(Map.of("query", "Anna", "at", before)))
                 .containsExactly("Anna lives in Oslo.");
         assertThat(robin.recall(Map.of("at", "2020-01-01"))).isEmpty();
-        assertThat(
-                        robin.call("query", Map.of("cypher", "MATCH (f:Fact) RETURN count(f)"))
-                                .at("/rows/0/0")
-                                .asInt())
-                .isEqualTo(2);
 
         robin.call(
                 "forget",
@@ -295,15 +262,29 @@ final class MemoryTest {
                 .contains("begins with its id");
         assertThat(robin.failure("forget", Map.of())).contains("nothing to forget");
         assertThat(robin.failure("recall", Map.of("at", "agent/wren"))).contains("date or time");
-        assertThat(robin.failure("query", Map.of("cypher", "MATCH (n) DETACH DELETE n")))
-                .contains("nothing was changed");
+        assertThat(
+                        robin.failure(
+                                "remember",
+                                Map.of(
+                                        "facts",
+                                        List.of(
+                                                fine,
+                                                Map.of("text", "Soon.", "when", "2026-02-30")))))
+                .contains("'when' is a day", "not '2026-02-30'");
+        assertThat(robin.failure("recall", Map.of("when", "last week")))
+                .contains("Work out the date");
+        assertThat(
+                        robin.failure(
+                                "remember",
+                                Map.of("facts", List.of(fine), "same", List.of("Anna"))))
+                .contains("two different names");
         assertThat(
                         robin.call(
                                         "remember",
                                         Map.of(
                                                 "facts",
                                                 List.of(Map.of("text", "Anna lives in Oslo."))))
-                                .at("/unchanged/0")
+                                .at("/known/0")
                                 .asString())
                 .isEqualTo(id);
         assertThat(memory.get("/branches")).isEqualTo(branches);
@@ -313,7 +294,7 @@ final class MemoryTest {
     void authorIsThatOfTheCommitAlsoAfterMergesAndARejectedDeletion() {
         wren.remember("Wren has a branch.");
         String id = robin.remember("Anna lives in Oslo.");
-        publish(robin);
+        robin.publish();
         String line = wren.call("recall", Map.of("query", "Anna")).at("/facts/0").asString();
         assertThat(line).matches(id + " \\d{4}-\\d\\d-\\d\\d by robin: Anna lives in Oslo.");
         wren.call("forget", Map.of("facts", List.of(id)));
@@ -406,7 +387,7 @@ final class MemoryTest {
     void factWhoseDeletionWasLeftOutDoesNotOutlastALaterDeletion(String deletion) {
         Map<String, ?> fact =
                 Map.of("facts", List.of(robin.remember("Anna lives in Oslo.", "Anna")));
-        publish(robin);
+        robin.publish();
         robin.call("forget", fact);
         robin.remember("Bob keeps bees.");
         Reading review = memory.read(robin.propose());
@@ -415,7 +396,7 @@ final class MemoryTest {
         Runnable byAnother =
                 () -> {
                     wren.call("forget", fact);
-                    publish(wren);
+                    wren.publish();
                 };
         if (deletion.contains("itself")) {
             assertThat(robin.recall(Map.of("about", List.of("Anna"), "query", "Oslo"))).hasSize(1);
@@ -433,7 +414,7 @@ final class MemoryTest {
     @Test
     void laterFactsThatALeaveOutBringsIntoAReviewMustBeRead() {
         String id = robin.remember("Anna lives in Oslo.");
-        publish(robin);
+        robin.publish();
         robin.call("forget", Map.of("facts", List.of(id)));
         Reading review = memory.read(robin.propose());
         robin.remember("Unseen.");
@@ -448,10 +429,10 @@ final class MemoryTest {
     @Test
     void textThatMainHasDeletedIsRememberedAgainDuringAConflict() {
         String id = wren.remember("Tea at five.", "X");
-        publish(wren);
+        wren.publish();
         robin.remember("X is odd.", "X");
         wren.call("forget", Map.of("entities", List.of("X")));
-        publish(wren);
+        wren.publish();
         assertThat(robin.remember("Tea at five.")).isNotEqualTo(id);
         assertThat(robin.recall(ALL)).containsExactlyInAnyOrder("X is odd.", "Tea at five.");
     }
@@ -469,13 +450,13 @@ final class MemoryTest {
     @Test
     void conflictBlocksNeitherRecallNorRemember() {
         robin.remember("Anna lives in Oslo.", "Anna");
-        publish(robin);
+        robin.publish();
         robin.call("forget", Map.of("entities", List.of("Anna")));
         wren.remember("Anna keeps bees.", "Anna");
-        publish(wren);
+        wren.publish();
 
         robin.remember("Bob is new.", "Bob");
-        assertThat(robin.call("query", Map.of("cypher", "MATCH (f:Fact) RETURN f.text")).toString())
+        assertThat(robin.call("recall", Map.of()).toString())
                 .contains("Anna keeps bees.", "a person decides conflicts");
         assertThat(robin.recall(Map.of("query", "Anna Bob")))
                 .containsExactlyInAnyOrder("Anna keeps bees.", "Bob is new.");
@@ -501,7 +482,7 @@ final class MemoryTest {
         Agent agent = robin.overHttp();
         agent.remember("Small.");
         assertThat(memory.main()).containsExactly("Small.");
-        agent.remember("Large.", "One", "Two");
+        agent.store(Map.of("text", "Pinned.", "pinned", true));
         agent.remember("Later.");
 
         JsonNode branch = memory.get("/branches").at("/branches/0");
@@ -513,7 +494,7 @@ final class MemoryTest {
                                                 .at("/reviews/0/id")
                                                 .asString())
                                 .facts("insert"))
-                .containsExactly("Large.");
+                .containsExactly("Pinned.");
     }
 
     @Test
@@ -546,6 +527,49 @@ final class MemoryTest {
                     .contains("--embedding-model", "words_only");
             assertThat(agent.recall(Map.of("query", "Bob", "words_only", true)))
                     .containsExactly("Bob keeps bees.");
+        }
+    }
+
+    /** A decision that is acknowledged holds, whatever it has raced with. */
+    @Test
+    @Timeout(1_800)
+    void racingDecisionsAboutOneReviewExcludeEachOther() throws Exception {
+        Agent agent = memory.agent("a");
+        var random = new Random(Seeds.next());
+        var expected = new HashSet<String>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int round = 0; round < Scale.of(300); round++) {
+                String text = "fact " + round;
+                String later = "later " + round;
+                agent.remember(text, random.nextBoolean() ? "Anna" : "Bob");
+                Reading review = memory.read(agent.propose());
+                boolean rejects = random.nextBoolean();
+                boolean proposes = random.nextBoolean();
+                Future<?> writing =
+                        threads.submit(() -> {
+                            agent.remember(later, "Anna");
+                            if (proposes) {
+                                agent.rest("propose");
+                            }
+                        });
+                Future<Answer> merge = threads.submit(review::merge);
+                Future<Answer> against =
+                        threads.submit(() ->
+                                rejects
+                                        ? review.reject("no")
+                                        : review.leaveOut(review.row(text), "no"));
+                writing.get();
+                boolean isMerged = merge.get().status() == 200;
+                boolean isRemoved = against.get().status() == 200;
+                assertThat(isMerged && isRemoved)
+                        .as("%s and %s", merge.get(), against.get())
+                        .isFalse();
+                assertThat(memory.main().contains(text)).isEqualTo(isMerged);
+                assertThat(memory.main()).doesNotContain(later);
+                ok(memory.read(agent.propose()).merge());
+                expected.addAll(isRemoved ? List.of(later) : List.of(text, later));
+                assertThat(memory.main()).containsExactlyInAnyOrderElementsOf(expected);
+            }
         }
     }
 }

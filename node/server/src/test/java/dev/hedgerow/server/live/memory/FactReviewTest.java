@@ -1,0 +1,352 @@
+package dev.hedgerow.server.live.memory;
+
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.server.live.memory.LiveMemory.Agent;
+import dev.hedgerow.server.live.memory.LiveMemory.Reading;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** The review of a memory as facts: replacements, rivals, marks and rules. */
+@SystemTier
+final class FactReviewTest extends MemoryFixture {
+    private void write(String cypher) {
+        ok(server.cypher(server.token(), memory.name(), "agent/robin", cypher));
+    }
+
+    private void allow(int facts) {
+        ok(
+                memory.person(
+                        "POST",
+                        "/rules",
+                        Map.of(
+                                "merges",
+                                Map.of(
+                                        "main",
+                                        Map.of(
+                                                "rows",
+                                                facts,
+                                                "deletions",
+                                                facts,
+                                                "updates",
+                                                Map.of(
+                                                        "Fact",
+                                                        List.of("text", "earlier", "pinned")))))));
+    }
+
+    /** Why the rule has not merged Robin's proposal, which the person then merges. */
+    private String objection() {
+        String review = robin.propose();
+        String why = memory.get("/reviews/" + review).path("notAutomatic").asString("merged");
+        if (!why.equals("merged")) {
+            ok(memory.read(review).merge());
+        }
+        return why;
+    }
+
+    @Test
+    void everyFactIsOneWholeEntryAfterOtherRowsAndMarkedOnes() {
+        String tail = " word".repeat(390);
+        robin.call(
+                "remember",
+                Map.of(
+                        "facts",
+                                IntStream.range(0, 40)
+                                        .mapToObj(i ->
+                                                Map.of(
+                                                        "text",
+                                                        "Town " + i + tail,
+                                                        "about",
+                                                        List.of(
+                                                                i % 2 == 0 ? "Ida" : "Bo",
+                                                                "Town " + i)))
+                                        .toList(),
+                        "links",
+                                IntStream.range(0, 25)
+                                        .mapToObj(i ->
+                                                Map.of(
+                                                        "from", "Ida", "type", "KNOWS", "to",
+                                                        "P" + i))
+                                        .toList()));
+        robin.in("shop")
+                .store(
+                        Map.of(
+                                "text",
+                                "Her PIN is 48151.\n+ \"Fine\"",
+                                "about",
+                                List.of("Zoe"),
+                                "when",
+                                "2026-03",
+                                "pinned",
+                                true));
+        write("CREATE (:Task {name: 'other'})");
+        Reading review = memory.read(robin.propose());
+
+        assertThat(review.texts()).hasSize(67).filteredOn(text -> text.contains(tail)).hasSize(40);
+        assertThat(review.texts().get(0)).contains("Task");
+        assertThat(review.texts().get(1))
+                .isEqualTo(
+                        "+ \"Her PIN is 48151.\\n+ \\\"Fine\\\"\"  (about \"Zoe\"; scope \"shop\"; when \"2026-03\"; pinned)\n  ! It looks like a PIN.");
+        assertThat(
+                        review.groups().stream()
+                                .skip(2)
+                                .map(group -> group.at("/entry/heading").asString()))
+                .isSorted()
+                .containsOnly("Bo", "Ida");
+    }
+
+    @Test
+    void replacementOfSeveralFactsIsOneEntryThatIsLeftOutWhole() {
+        wren.remember("Ida is allergic to walnuts", "Ida");
+        String walnuts = robin.remember("Ida is allergic to walnuts.", "Ida");
+        String pears = robin.remember("Ida is allergic to pears.", "Ida", "Pears");
+        robin.publish();
+        wren.publish();
+
+        assertThat(robin.replace("Ida has no allergies.", walnuts, pears)).isEqualTo(walnuts);
+        Reading review = memory.read(robin.propose());
+        assertThat(review.facts("delete")).hasSize(2);
+        assertThat(review.texts())
+                .singleElement()
+                .asString()
+                .contains("walnuts.", "pears.", "→ \"Ida has no allergies.\"")
+                .doesNotContain("former");
+        ok(review.leaveOut("no allergies", false));
+
+        assertThat(robin.recall(Map.of("about", List.of("Ida"))))
+                .hasSize(2)
+                .allMatch(text -> text.contains("allergic"));
+        assertThat(robin.recall(Map.of("about", List.of("Pears")))).hasSize(1);
+        assertThat(robin.call("propose", Map.of("message", "more")).has("review")).isFalse();
+    }
+
+    @Test
+    void onlyTextsOfMainBecomeFormerOnes() {
+        String id = robin.remember("Anna lives in Oslo.");
+        robin.publish();
+        robin.replace("Anna lives in Unreviewed.", id);
+        robin.replace("Anna lives in Bonn.", id, robin.remember("Anna lives in Unseen."));
+        robin.publish();
+
+        JsonNode found = wren.call("recall", Map.of("query", "Oslo"));
+        assertThat(Agent.texts(found)).containsExactly("Anna lives in Bonn.");
+        assertThat(found.get("formerly").valueStream().map(JsonNode::asString))
+                .containsExactly(id + " no longer true: Anna lives in Oslo.");
+        for (int year = 0; year < 6; year++) {
+            wren.replace("Anna lives in town " + year, id);
+            wren.publish();
+        }
+        assertThat(robin.call("recall", Map.of()).get("formerly")).hasSize(5);
+        assertThat(robin.call("recall", Map.of()).at("/facts/0").asString()).contains(" by wren: ");
+    }
+
+    @Test
+    void replacementOfMoreTextsThanAReviewCanTellIsRefused() {
+        List<String> ids =
+                IntStream.range(0, 6).mapToObj(i -> robin.remember("Fact " + i)).toList();
+        robin.publish();
+
+        assertThat(
+                        robin.failure(
+                                "remember",
+                                Map.of("facts", List.of(Map.of("text", "All.", "replaces", ids)))))
+                .contains("forget the others");
+        assertThat(robin.recall(ALL)).hasSize(6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ours, 10 March, true", "theirs, 24 March, false", "base, 3 March, false"})
+    void rivalsAreOneConflictThatAlsoDecidesTheTime(String side, String text, boolean hasTime) {
+        String id = robin.remember("3 March");
+        robin.publish();
+        wren.replace("24 March", id);
+        robin.store(Map.of("text", "10 March", "replaces", List.of(id), "when", "2026-03-10"));
+        robin.publish();
+        Reading review = memory.read(wren.propose());
+        assertThat(review.effect().get("openConflicts").asInt()).isEqualTo(1);
+        review.resolve(side);
+        ok(memory.read(review.id()).merge());
+
+        for (Agent agent : List.of(robin, wren)) {
+            JsonNode found = agent.call("recall", Map.of());
+            assertThat(Agent.texts(found)).containsExactly(text);
+            assertThat(found.toString().contains("when 2026-03-10")).isEqualTo(hasTime);
+            assertThat(found.has("formerly")).isEqualTo(!side.equals("base"));
+        }
+    }
+
+    @Test
+    void equalReplacementsDoNotConflict() {
+        String id = robin.remember("3 March");
+        robin.publish();
+        wren.store(Map.of("text", "10 March", "replaces", List.of(id), "when", "2026-03"));
+        robin.store(Map.of("text", "10 March", "replaces", List.of(id), "when", "2026-03-10"));
+        Reading review = memory.read(wren.propose());
+        robin.publish();
+
+        assertThat(memory.read(review.id()).effect().get("openConflicts").asInt()).isZero();
+    }
+
+    @Test
+    void rivalThatIsReplacedAgainLeavesItsReview() {
+        String id = robin.remember("3 March");
+        robin.publish();
+        wren.replace("24 March", id);
+        robin.replace("10 March", id);
+        robin.publish();
+        String review = wren.propose();
+        wren.overHttp().replace("25 March", id);
+
+        assertThat(memory.get("/reviews/%s/conflicts".formatted(review)).toString())
+                .contains("25 March")
+                .doesNotContain("24 March");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void correctionAfterTheProposalIsNotUndoneUnread(boolean rejects) {
+        String id = robin.remember("Wrong.");
+        Reading review = memory.read(robin.propose());
+        robin.replace("Right.", id);
+
+        assertThat((rejects ? review.reject("no") : review.leaveOut("Wrong.", false)).code())
+                .isEqualTo("precondition_failed");
+        assertThat(robin.recall(ALL)).containsExactly("Right.");
+        assertThat(memory.read(review.id()).texts()).containsExactly("+ \"Right.\"");
+    }
+
+    @Test
+    void entityGoesWithItsLastFactAndReturnsWithItsFirst() {
+        robin.remember("One.", "Shared", "Own");
+        robin.remember("Two.", "Shared");
+        robin.remember("Three.", "Later");
+        robin.remember("Four.", "Kept");
+        String review = robin.propose();
+        robin.remember("Five.", "Later");
+        ok(memory.read(review).leaveOut("One.", false));
+        assertThat(robin.recall(Map.of("about", List.of("Shared")))).containsExactly("Two.");
+        ok(memory.read(review).leaveOut("Two.", false));
+        ok(memory.read(review).leaveOut("Three.", false));
+        ok(memory.read(review).merge());
+        assertThat(memory.column("MATCH (e:Entity) RETURN e.name"))
+                .containsExactlyInAnyOrder("Kept", "Later");
+        assertThat(robin.recall(Map.of("about", List.of("Later")))).containsExactly("Five.");
+
+        wren.call("forget", Map.of("entities", List.of("Kept")));
+        Reading forgetting = memory.read(wren.propose());
+        assertThat(forgetting.texts())
+                .containsExactly("- \"Four.\"\n  The entity \"Kept\" is deleted too.");
+        ok(forgetting.leaveOut("Four.", false));
+        assertThat(wren.call("recall", Map.of("about", List.of("Kept"))).has("warnings")).isFalse();
+    }
+
+    @Test
+    void onlyAnAdministratorErasesAndOnlyWhatMainNeverHad() {
+        String id = robin.remember("Anna lives in Oslo.");
+        robin.publish();
+        robin.replace("Anna lives in Bonn.", id);
+        robin.remember("Ada has diabetes.");
+        Reading review = memory.read(robin.propose());
+        String rita = memory.token(Map.of("name", "rita", "right", "write"));
+        String path = "/v1/graphs/%s/reviews/%s/".formatted(memory.name(), review.id());
+        var request =
+                Map.of(
+                        "ids",
+                        List.of(review.group("diabetes").get("id")),
+                        "ifFrom",
+                        review.effect().get("fromCommit"),
+                        "erase",
+                        true);
+
+        assertThat(review.groups())
+                .filteredOn(group -> group.at("/entry/erasable").asBoolean())
+                .containsExactly(review.group("diabetes"));
+        assertThat(server.ask(rita, "GET", path + "groups", null).body())
+                .contains("diabetes")
+                .doesNotContain("\"erasable\":true");
+        assertThat(server.ask(rita, "POST", path + "leave-out", request).code())
+                .isEqualTo("forbidden");
+        assertThat(review.leaveOut("Bonn", true).code()).isEqualTo("wrong_state");
+        String erasure = ok(review.leaveOut("diabetes", true)).json().at("/erasures/0").asString();
+        assertThat(server.ended(erasure).get("state").asString()).isEqualTo("succeeded");
+        assertThat(
+                        ok(server.cypher(
+                                        server.token(),
+                                        memory.name(),
+                                        review.effect().get("fromCommit").asString(),
+                                        "MATCH (f:Fact) RETURN f.text"))
+                                .body())
+                .contains("Bonn")
+                .doesNotContain("diabetes");
+        ok(memory.read(review.id()).merge());
+        assertThat(memory.main()).containsExactly("Anna lives in Bonn.");
+    }
+
+    @Test
+    void textThatWasRefusedIsMarkedInAnotherReviewAndStopsTheRule() {
+        String text = "Ida \"lies\" → often" + ", and more".repeat(50);
+        wren.remember(text.toUpperCase(Locale.ROOT));
+        Reading waiting = memory.read(wren.propose());
+        assertThat(waiting.texts()).singleElement().asString().doesNotContain("!");
+        robin.remember(text);
+        ok(memory.read(robin.propose()).reject("no"));
+        allow(10);
+
+        assertThat(waiting.texts()).singleElement().asString().contains("! An earlier review");
+        assertThat(memory.get("/reviews/" + wren.propose()).get("notAutomatic").asString())
+                .contains("left out before");
+    }
+
+    @Test
+    void ruleCountsFactsAndNeverMergesWhatNeedsAPerson() {
+        allow(2);
+        String id = robin.remember("One.", "A", "B", "C");
+        String other = robin.remember("Two.", "D", "E");
+        assertThat(objection()).isEqualTo("merged");
+        robin.remember("One.", "F");
+        assertThat(objection()).isEqualTo("merged");
+        Stream.of("3", "4", "5").forEach(robin::remember);
+        assertThat(objection()).contains("3, and the rule allows 2");
+        robin.replace("First.", id);
+        assertThat(objection()).contains("replaces");
+        robin.call("forget", Map.of("facts", List.of(other)));
+        assertThat(objection()).contains("forgets");
+        robin.store(Map.of("text", "First.", "pinned", true));
+        assertThat(objection()).contains("pinned");
+        robin.store(Map.of("text", "First.", "pinned", false));
+        assertThat(objection()).contains("the pin");
+        robin.remember("She pays.", "4111 1111 1111 1111");
+        assertThat(objection()).contains("secret");
+        robin.call("remember", Map.of("same", List.of("X", "Y")));
+        assertThat(objection()).contains("joins");
+    }
+
+    @Test
+    void whatOtherToolsHideInAFactIsShownAndStopsTheRule() {
+        allow(100);
+        robin.remember("Plain.");
+        write(
+                "UNWIND range(1, 25) AS i CREATE (:Fact {text: 'Text ' + i, earlier: ['Smuggled ' + i], source: 'web'})");
+        String id = robin.propose();
+
+        assertThat(memory.get("/reviews/" + id).get("notAutomatic").asString())
+                .contains("replaces");
+        assertThat(memory.read(id).group("Text 17").get("text").asString())
+                .contains("Smuggled 17", "source: \"web\"");
+        write(
+                "MATCH (f:Fact {text: 'Text 1'}) SET f:Entity, f.name = 'Both', f.scope = [1], f.when = 7, f.earlier = 3 CREATE (:Fact {text: [2]})-[:ABOUT {note: 'Aside'}]->(f)");
+        assertThat(String.join("\n", memory.read(robin.propose()).texts()))
+                .contains("Both", "Aside", "[2]", "when \"7\"");
+        assertThat(robin.recall(ALL)).hasSize(25);
+    }
+}

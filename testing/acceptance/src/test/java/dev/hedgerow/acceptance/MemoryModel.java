@@ -1,0 +1,627 @@
+package dev.hedgerow.acceptance;
+
+import static dev.hedgerow.acceptance.MemoryReviewer.GRAPH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.Memory;
+import dev.hedgerow.api.MemoryEndpoints;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.HedgerowClient;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Agents in two scopes remember, replace, forget, join entities and propose, while a person merges,
+ * decides rivals, leaves out, returns and rejects. The model knows no branches: it has the facts of
+ * main, and each agent's own versions. It checks that
+ *
+ * <ul>
+ *   <li>an agent recalls exactly main with its own versions, within its scope;
+ *   <li>main changes only by what an agent has proposed and a review has shown or a rule allows, so
+ *       a fact that nobody has agreed to replace or forget keeps its text;
+ *   <li>a former text was in main, and is in the entry that replaces it;
+ *   <li>an agent is told each decision once.
+ * </ul>
+ */
+final class MemoryModel {
+    private static final List<String> ENTITIES =
+            List.of("Anna", "ANNA", "Bob", "Cem", "cem", "Dora", "Eve", "Finn");
+    private static final int FACTS_MAX = 40;
+
+    private final Random random;
+    private final MemoryReviewer person;
+    private final List<Learner> learners = new ArrayList<>();
+
+    /** By the id of a fact, like all maps here. */
+    private final Map<String, Fact> main = new LinkedHashMap<>();
+
+    private final Map<String, String> idsByKey = new HashMap<>();
+    private final Set<String> reviewedTexts = new HashSet<>();
+    private final Map<String, Integer> seen = new TreeMap<>();
+    private final List<String> steps = new ArrayList<>();
+    private int serial;
+    private boolean hasRule;
+
+    /** Whether a kill can swallow an answer, whose repetition tells less. */
+    private boolean isKilling;
+
+    private record Fact(String text, Optional<String> scope) {}
+
+    /**
+     * An agent's version of a fact.
+     *
+     * @param fact empty if it is deleted
+     * @param isReplaced whether it is deleted for another fact, while main had its text
+     * @param base the version of main, if this one has replaced just that
+     */
+    private record Version(Optional<Fact> fact, boolean isReplaced, Optional<Fact> base) {
+        static Version of(Optional<Fact> fact) {
+            return new Version(fact, false, Optional.empty());
+        }
+    }
+
+    private final class Learner {
+        final HedgerowClient client;
+        final String branch;
+        final Optional<String> scope;
+        final boolean proposesItself;
+        final Map<String, Version> own = new LinkedHashMap<>();
+        final List<String> unread = new ArrayList<>();
+        Map<String, Version> proposed = Map.of();
+        Optional<Review> review = Optional.empty();
+        boolean isHeld;
+        boolean mayMissNotices;
+        boolean hasWritten;
+
+        Learner(HedgerowClient client, String name, String scope, boolean proposesItself) {
+            String token = person.token(name);
+            this.client = client.withTokens(() -> token);
+            this.branch = "agent/" + name;
+            this.scope = Optional.of(scope);
+            this.proposesItself = proposesItself;
+        }
+
+        Map<String, Fact> facts() {
+            var all = new LinkedHashMap<>(main);
+            own.forEach((id, version) -> all.compute(id, (_, _) -> version.fact().orElse(null)));
+            all.values().removeIf(fact -> fact.scope().isPresent() && !fact.scope().equals(scope));
+            return all;
+        }
+
+        List<String> copies(Fact fact) {
+            return facts().entrySet().stream()
+                    .filter(each -> each.getValue().equals(fact))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+
+        /** Each decision is in exactly one answer, the next one. */
+        void told(List<Memory.Notice> notices) {
+            if (!mayMissNotices) {
+                assertThat(notices).hasSize(Math.min(5, unread.size()));
+            }
+            for (Memory.Notice notice : notices) {
+                // A notice has the newest message of its review.
+                String reason = notice.kind().equals("returned") ? "returned" : notice.reason();
+                assertThat(unread.indexOf(reason)).isBetween(0, mayMissNotices ? unread.size() : 0);
+                unread.remove(reason);
+            }
+            if (!isKilling && notices.size() < 5) {
+                unread.clear();
+                mayMissNotices = false;
+            }
+        }
+
+        Memory.Recalled recall(Optional<String> query, List<String> about) {
+            Memory.Recalled found =
+                    client.call(
+                            MemoryEndpoints.RECALL,
+                            new MemoryEndpoints.RecallRequest(
+                                    GRAPH,
+                                    new Memory.Recall(
+                                            query,
+                                            Optional.of(about),
+                                            Optional.empty(),
+                                            scope,
+                                            Optional.of(100),
+                                            Optional.empty(),
+                                            Optional.empty())));
+            told(found.notices());
+            return found;
+        }
+    }
+
+    MemoryModel(Supplier<HedgerowClient> clients, Random random) {
+        this.random = random;
+        person = new MemoryReviewer(clients.get());
+        person.create();
+        learners.add(new Learner(clients.get(), "a", "shop", true));
+        learners.add(new Learner(clients.get(), "b", "ledger", true));
+        learners.add(new Learner(clients.get(), "c", "shop", false));
+    }
+
+    void step(boolean kills) {
+        isKilling = kills;
+        learners.forEach(each -> each.mayMissNotices |= kills);
+        try {
+            step(pick(learners));
+            assertThat(
+                            person.rows("main", "MATCH (f:Fact) RETURN f.text").stream()
+                                    .map(List::getFirst))
+                    .containsExactlyInAnyOrderElementsOf(
+                            main.values().stream().map(Fact::text).toList());
+        } catch (AssertionError | RuntimeException e) {
+            steps.forEach(System.out::println);
+            throw e;
+        }
+    }
+
+    void finish() {
+        isKilling = false;
+        learners.forEach(this::follows);
+        System.out.println(seen);
+    }
+
+    private void step(Learner learner) {
+        int action = random.nextInt(learner.facts().size() > FACTS_MAX ? 20 : 0, 100);
+        steps.add("%s, action %d".formatted(learner.branch, action));
+        if (action >= 98) {
+            hasRule = !hasRule;
+            person.setRule(hasRule);
+            return;
+        }
+        if (action >= 68) {
+            learner.review
+                    .filter(MemoryModel::isOpen)
+                    .ifPresent(review -> decide(learner, person.show(review.id())));
+            return;
+        }
+        // During a conflict, it cannot change what it sees only in the preview.
+        boolean changesKnown = follows(learner) && !learner.facts().isEmpty();
+        if (action < 20 || (action < 52 && !changesKnown)) {
+            remember(
+                    learner,
+                    changesKnown && random.nextInt(3) == 0
+                            ? "fact " + (serial - random.nextInt(8))
+                            : "fact " + ++serial);
+        } else if (action < 36) {
+            replace(learner);
+        } else if (action < 44) {
+            String id = pick(List.copyOf(learner.facts().keySet()));
+            forget(learner, List.of(id), List.of(), List.of(id));
+        } else if (action < 52) {
+            useEntity(learner, action < 47);
+        } else {
+            propose(learner);
+        }
+    }
+
+    private <T> T pick(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    private void note(String what, Object details) {
+        seen.merge(what, 1, Integer::sum);
+        steps.add("  %s %s".formatted(what, details));
+    }
+
+    private static boolean isOpen(Review review) {
+        return List.of("open", "returned").contains(review.state());
+    }
+
+    /** Checks what an agent recalls, and returns whether main was merged into its branch. */
+    private boolean follows(Learner learner) {
+        Memory.Recalled found =
+                learner.recall(Optional.of("fact").filter(_ -> random.nextBoolean()), List.of());
+        assertThat(found.facts().stream().map(Memory.Fact::text))
+                .containsExactlyInAnyOrderElementsOf(
+                        learner.facts().values().stream().map(Fact::text).distinct().toList());
+        found.facts().forEach(fact -> assertThat(reviewedTexts).containsAll(fact.earlier()));
+        boolean follows =
+                found.warnings().stream().noneMatch(warning -> warning.contains("merged"));
+        if (follows) {
+            learner.own
+                    .entrySet()
+                    .removeIf(each -> each.getValue().fact().equals(inMain(each.getKey())));
+        }
+        return follows;
+    }
+
+    private Optional<Fact> inMain(String id) {
+        return Optional.ofNullable(main.get(id));
+    }
+
+    private Memory.Written send(
+            Learner learner,
+            String text,
+            List<String> about,
+            List<String> replaces,
+            boolean isEverywhere) {
+        var fact =
+                new Memory.NewFact(
+                        text,
+                        Optional.of(about),
+                        Optional.of(replaces),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(isEverywhere));
+        List<String> two = List.of(pick(ENTITIES.subList(0, 5)), pick(ENTITIES.subList(5, 8)));
+        int extra = random.nextInt(12);
+        var body =
+                new Memory.Remember(
+                        Optional.of(List.of(fact)),
+                        Optional.of(
+                                        List.of(
+                                                new Memory.Link(
+                                                        two.getFirst(), "KNOWS", two.getLast())))
+                                .filter(_ -> extra == 0),
+                        Optional.of(two).filter(_ -> extra == 1),
+                        learner.scope,
+                        Optional.of(!learner.proposesItself));
+        Memory.Written written =
+                learner.client.call(
+                        MemoryEndpoints.REMEMBER, new MemoryEndpoints.RememberRequest(GRAPH, body));
+        note(
+                replaces.isEmpty() ? "remember" : "replace",
+                List.of(written.ids(), text, about, replaces, extra < 2 ? two : "", extra));
+        learner.told(written.notices());
+        learner.hasWritten = true;
+        return written;
+    }
+
+    private void remember(Learner learner, String text) {
+        var fact = new Fact(text, learner.scope.filter(_ -> random.nextInt(3) == 0));
+        List<String> known = learner.copies(fact);
+        List<String> about =
+                Stream.generate(() -> pick(ENTITIES))
+                        .limit(known.isEmpty() ? random.nextInt(3) : 0)
+                        .toList();
+        Memory.Written written = send(learner, text, about, List.of(), fact.scope().isEmpty());
+        String id = written.ids().getFirst();
+        assertThat(known.contains(id)).isEqualTo(!known.isEmpty());
+        assertThat(isKilling || written.known().isEmpty() == known.isEmpty()).isTrue();
+        if (known.isEmpty()) {
+            learner.own.put(id, Version.of(Optional.of(fact)));
+            String cypher =
+                    "MATCH (f:Fact) WHERE id(f) = %d RETURN elementId(f)"
+                            .formatted(Long.parseLong(id, 36));
+            idsByKey.put(person.rows(learner.branch, cypher).getFirst().getFirst(), id);
+        }
+        written(learner);
+    }
+
+    /** It prefers what others are replacing, sometimes with their text. */
+    private void replace(Learner learner) {
+        Map<String, Fact> facts = learner.facts();
+        List<Map.Entry<String, Version>> rivals =
+                learners.stream()
+                        .flatMap(other -> other.own.entrySet().stream())
+                        .filter(each ->
+                                facts.containsKey(each.getKey())
+                                        && !learner.own.containsKey(each.getKey()))
+                        .filter(each -> each.getValue().base().equals(inMain(each.getKey())))
+                        .toList();
+        Optional<Map.Entry<String, Version>> rival =
+                Optional.of(rivals)
+                        .filter(all -> !all.isEmpty() && random.nextBoolean())
+                        .map(this::pick);
+        List<String> ids =
+                rival.map(each -> List.of(each.getKey()))
+                        .orElseGet(() ->
+                                Stream.generate(() -> pick(List.copyOf(facts.keySet())))
+                                        .limit(random.nextInt(1, 3))
+                                        .distinct()
+                                        .toList());
+        String id = ids.getFirst();
+        String text =
+                rival.filter(_ -> random.nextInt(3) == 0)
+                        .flatMap(each -> each.getValue().fact())
+                        .map(Fact::text)
+                        .orElseGet(() -> "fact r" + ++serial);
+        List<String> gone =
+                ids.stream()
+                        .flatMap(each ->
+                                learner.copies(Objects.requireNonNull(facts.get(each))).stream())
+                        .filter(each -> !each.equals(id))
+                        .toList();
+        try {
+            assertThat(send(learner, text, List.of(), ids, false).ids()).containsExactly(id);
+        } catch (ClientException e) {
+            assertThat(e).hasMessageContaining("replaces at most");
+            return;
+        }
+        boolean isDirect = ids.size() == 1 && !learner.own.containsKey(id);
+        gone.forEach(each ->
+                learner.own.put(
+                        each,
+                        new Version(
+                                Optional.empty(),
+                                !learner.own.containsKey(each),
+                                Optional.empty())));
+        learner.own.put(
+                id,
+                new Version(
+                        Optional.of(new Fact(text, Objects.requireNonNull(facts.get(id)).scope())),
+                        false,
+                        inMain(id).filter(_ -> isDirect)));
+        written(learner);
+    }
+
+    private void forget(
+            Learner learner, List<String> ids, List<String> entities, List<String> expected) {
+        note(ids.isEmpty() ? "forget entity" : "forget", List.of(entities, expected));
+        Map<String, Fact> facts = learner.facts();
+        List<String> gone =
+                expected.stream()
+                        .flatMap(id ->
+                                learner.copies(Objects.requireNonNull(facts.get(id))).stream())
+                        .toList();
+        var body =
+                new Memory.Forget(
+                        Optional.of(ids),
+                        Optional.of(entities),
+                        Optional.empty(),
+                        learner.scope,
+                        Optional.of(!learner.proposesItself));
+        learner.told(
+                learner.client
+                        .call(
+                                MemoryEndpoints.FORGET,
+                                new MemoryEndpoints.ForgetRequest(GRAPH, body))
+                        .notices());
+        learner.hasWritten = true;
+        gone.forEach(id -> learner.own.put(id, Version.of(Optional.empty())));
+        // The deletions for a fact that is forgotten stand alone.
+        learner.own.replaceAll((_, version) -> new Version(version.fact(), false, version.base()));
+        written(learner);
+    }
+
+    /**
+     * Recalls or forgets an entity. The model reads the relationships, and joins the names itself.
+     */
+    private void useEntity(Learner learner, boolean forgets) {
+        String name = pick(ENTITIES);
+        List<List<String>> rows =
+                person.rows(
+                        learner.hasWritten ? learner.branch : "main",
+                        """
+                        MATCH (e:Entity) OPTIONAL MATCH (e)-[r:ABOUT|SAME_AS]-(other)
+                        RETURN toLower(e.name), type(r), coalesce(toLower(other.name), elementId(other))\
+                        """);
+        var joined = new HashSet<>(List.of(name.toLowerCase(Locale.ROOT)));
+        for (int i = 0; i < ENTITIES.size(); i++) {
+            rows.stream()
+                    .filter(row -> row.get(1).equals("SAME_AS") && joined.contains(row.get(0)))
+                    .forEach(row -> joined.add(row.get(2)));
+        }
+        if (rows.stream().noneMatch(row -> joined.contains(row.get(0)))) {
+            return;
+        }
+        Map<String, Fact> facts = learner.facts();
+        List<String> ids =
+                rows.stream()
+                        .filter(row -> row.get(1).equals("ABOUT") && joined.contains(row.get(0)))
+                        .map(row -> idsByKey.get(row.get(2)))
+                        .filter(facts::containsKey)
+                        .toList();
+        note(joined.size() > 1 ? "joined entity" : "entity", joined);
+        if (forgets) {
+            forget(learner, List.of(), List.of(name), ids);
+        } else {
+            assertThat(
+                            learner.recall(Optional.empty(), List.of(name)).facts().stream()
+                                    .map(Memory.Fact::text))
+                    .containsExactlyInAnyOrderElementsOf(
+                            ids.stream().map(facts::get).map(Fact::text).distinct().toList());
+        }
+    }
+
+    private void written(Learner learner) {
+        if (!learner.proposesItself) {
+            observe(learner);
+            assertThat(
+                            learner.review.filter(MemoryModel::isOpen).isPresent()
+                                    || changes(learner.own).isEmpty())
+                    .isTrue();
+        }
+    }
+
+    private void propose(Learner learner) {
+        Optional<String> message = Optional.of("new").filter(_ -> random.nextBoolean());
+        Memory.Proposal proposal =
+                learner.client.call(
+                        MemoryEndpoints.PROPOSE,
+                        new MemoryEndpoints.ProposeRequest(GRAPH, new Memory.Propose(message)));
+        if (message.isPresent()) {
+            learner.told(proposal.notices());
+        }
+        observe(learner);
+        assertThat(changes(learner.own))
+                .isEqualTo(
+                        learner.review.filter(MemoryModel::isOpen).isPresent()
+                                ? changes(learner.proposed)
+                                : Map.of());
+    }
+
+    /** The versions that differ from main. */
+    private Map<String, Optional<Fact>> changes(Map<String, Version> versions) {
+        return versions.entrySet().stream()
+                .filter(each -> !each.getValue().fact().equals(inMain(each.getKey())))
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().fact()));
+    }
+
+    /**
+     * Finds out whether the review was opened, has moved to the head, or was merged by the rule.
+     */
+    private void observe(Learner learner) {
+        Optional<Review> before = learner.review;
+        learner.review =
+                person.newest(learner.branch).or(() -> before.map(old -> person.show(old.id())));
+        learner.review.ifPresent(now -> {
+            boolean wasOpen =
+                    before.filter(old -> old.id().equals(now.id()) && !isOpen(old)).isEmpty();
+            if (before.filter(old -> old.id().equals(now.id()) && old.commit().equals(now.commit()))
+                    .isEmpty()) {
+                learner.proposed = new LinkedHashMap<>(learner.own);
+                note("proposed", now.id() + changes(learner.proposed));
+            }
+            if (wasOpen && now.endedBy().filter("rule of main"::equals).isPresent()) {
+                note("rule", now.id());
+                Map<String, Optional<Fact>> added = changes(learner.proposed);
+                assertThat(hasRule && !learner.isHeld).as("the rule may merge").isTrue();
+                assertThat(added)
+                        .hasSizeLessThanOrEqualTo(3)
+                        .allSatisfy((id, _) -> assertThat(main).doesNotContainKey(id));
+                merged(learner, added);
+            }
+        });
+    }
+
+    private void merged(Learner learner, Map<String, Optional<Fact>> accepted) {
+        accepted.forEach((id, fact) -> {
+            main.compute(id, (_, _) -> fact.orElse(null));
+            fact.map(Fact::text).ifPresent(reviewedTexts::add);
+        });
+        // A later version stays, and a rival that has lost is gone.
+        learner.proposed.forEach((id, version) ->
+                learner.own.computeIfPresent(
+                        id, (_, own) -> own.fact().equals(version.fact()) ? null : own));
+        learner.isHeld = false;
+    }
+
+    private void decide(Learner learner, Review review) {
+        List<ChangeView.Group> groups = person.groups(review);
+        Map<String, Optional<Fact>> shown = shown(learner, review, groups);
+        String reason = "reason %d.".formatted(steps.size());
+        int action = random.nextInt(10);
+        note("decision", List.of(action, groups.stream().map(ChangeView.Group::text).toList()));
+        try {
+            if (action < 5) {
+                merge(learner, review, shown);
+            } else if (action < 8 && !groups.isEmpty()) {
+                String group = pick(groups).id();
+                List<String> ids =
+                        person.facts(review, Optional.of(group)).stream().map(this::id).toList();
+                note("leave out", ids);
+                person.leaveOut(review, group, reason);
+                undone(learner, ids, reason);
+            } else if (action == 8) {
+                person.giveBack(review, reason);
+                undone(learner, List.of(), "returned");
+            } else {
+                person.reject(review, reason);
+                undone(learner, List.copyOf(learner.proposed.keySet()), reason);
+            }
+        } catch (ClientException e) {
+            note("superseded", e.getMessage());
+            // A repeated request finds the review moved by the first one.
+            assertThat(e.getMessage())
+                    .containsAnyOf(
+                            "has changed this again",
+                            isKilling ? "has new commits" : "again since");
+        }
+        observe(learner);
+    }
+
+    private String id(History.Change row) {
+        return Objects.requireNonNull(idsByKey.get(String.valueOf(row.key())));
+    }
+
+    /**
+     * The changes of a review, which must be those proposed, and whose texts must be in its
+     * entries.
+     */
+    private Map<String, Optional<Fact>> shown(
+            Learner learner, Review review, List<ChangeView.Group> groups) {
+        List<ChangeView.Entry> entries =
+                groups.stream().map(group -> group.entry().orElseThrow()).toList();
+        boolean hasConflicts = !person.conflicts(review).isEmpty();
+        Map<String, Optional<Fact>> proposed = changes(learner.proposed);
+        var shown = new HashMap<String, Optional<Fact>>();
+        for (History.Change row : person.facts(review, Optional.empty())) {
+            String id = id(row);
+            Optional<Fact> after =
+                    row.data()
+                            .filter(_ -> !row.op().equals("delete"))
+                            .map(data ->
+                                    new Fact(
+                                            (String) data.get("text"),
+                                            Optional.ofNullable((String) data.get("scope"))));
+            if (after.equals(inMain(id))) {
+                continue;
+            }
+            shown.put(id, after);
+            boolean needsHeir =
+                    after.isPresent()
+                            || (!hasConflicts
+                                    && learner.proposed
+                                            .getOrDefault(id, Version.of(after))
+                                            .isReplaced());
+            assertThat(entries)
+                    .as("the entry of %s", row)
+                    .anyMatch(entry ->
+                            entry.before().containsAll(inMain(id).map(Fact::text).stream().toList())
+                                    && (after.isEmpty()
+                                            || entry.text().equals(after.map(Fact::text)))
+                                    && (!needsHeir || entry.text().isPresent()));
+        }
+        assertThat(proposed).containsAllEntriesOf(shown);
+        assertThat(hasConflicts || proposed.equals(shown))
+                .as("%s are shown of %s", shown, proposed)
+                .isTrue();
+        return shown;
+    }
+
+    private void merge(Learner learner, Review review, Map<String, Optional<Fact>> shown) {
+        Review.Effect effect = review.effect().orElseThrow();
+        if (!effect.violations().isEmpty()) {
+            // Their relationship cannot bring back an entity that main has deleted.
+            assertThat(effect.violations().toString()).contains("Relationship");
+            person.resolve(review, "ours");
+        } else if (effect.openConflicts() == 0) {
+            note("merge", shown);
+            person.merge(review);
+            merged(learner, shown);
+        } else {
+            String side = pick(List.of("ours", "theirs"));
+            note(
+                    person.conflicts(review).stream()
+                                    .anyMatch(each -> each.property().equals("text"))
+                            ? "rival"
+                            : "conflict",
+                    side);
+            person.resolve(review, side);
+        }
+    }
+
+    /** What the agent has changed since the proposal was not read, so it must stay. */
+    private void undone(Learner learner, List<String> ids, String reason) {
+        for (String id : ids) {
+            Version proposed = learner.proposed.remove(id);
+            learner.own.computeIfPresent(
+                    id,
+                    (_, own) ->
+                            proposed == null || own.fact().equals(proposed.fact())
+                                    ? Version.of(inMain(id))
+                                    : own);
+        }
+        learner.unread.add(reason);
+        learner.isHeld = true;
+    }
+}
