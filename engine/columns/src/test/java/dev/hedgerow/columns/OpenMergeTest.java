@@ -185,6 +185,32 @@ class OpenMergeTest {
         assertThat(merged(declared, MERGE, "MATCH (n) RETURN n.created")).isEqualTo("[[10], [10]]");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    n.a = 1, n.b = 1 | n.a = 2, n.c = 2 | [[2, 0, 2]]
+                    n.a = 1 | n.b = 2, n.c = 2 | [[1, 0, 0]]
+                    n.b = 1 | n.a = 2, n.c = null | [[2, 0, null]]
+                    n.a = 1, n.b = 1 | n.a = 1, n.b = 2, n.c = 2 | [[1, 1, 2]]
+                    """)
+    void propertyTakesTheSideOfItsLeader(String ours, String theirs, String result) {
+        var open =
+                forked(
+                        "node A { b: Any? @merge(with: \"a\")  c: Any? @merge(with: \"b\") }",
+                        "CREATE (:A {a: 0, b: 0, c: 0})",
+                        "MATCH (n) SET " + ours,
+                        "MATCH (n) SET " + theirs);
+
+        assertThat(
+                        merged(
+                                open,
+                                MERGE.resolving(Map.of(":A.a", new Resolution.Theirs())),
+                                "MATCH (n) RETURN n.a, n.b, n.c"))
+                .isEqualTo(result);
+    }
+
     @Test
     void constraintThatBothBranchesCreatedKnowsTheValuesOfBoth() {
         var open = forked("", "", "CREATE (:P {mail: 'ours'})", "CREATE (:P {mail: 'theirs'})");

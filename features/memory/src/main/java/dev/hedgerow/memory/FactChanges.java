@@ -45,9 +45,19 @@ final class FactChanges implements ChangeInterpreter {
     }
 
     @Override
-    public Interpretation interpret(List<ChangedRow> rows, GraphView target, List<String> refused) {
+    public Interpretation interpret(
+            List<ChangedRow> rows,
+            List<ChangedRow> overruled,
+            GraphView target,
+            List<String> refused) {
         var reading = new Reading(rows, target);
         List<PendingEntry> entries = reading.entries();
+        var rivals = new HashMap<String, PendingEntry>();
+        overruled.stream()
+                .filter(row -> has(row, MemorySchema.FACT))
+                .map(row -> PendingEntry.ofFact(row, List.of()))
+                .forEach(rival -> rival.replacedTexts().forEach(text -> rivals.put(text, rival)));
+        entries.forEach(entry -> entry.deletedText().map(rivals::get).ifPresent(entry::warnOfLost));
         var uses = new HashMap<String, Integer>();
         entries.forEach(entry ->
                 entry.entities()

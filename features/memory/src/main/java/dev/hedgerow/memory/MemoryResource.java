@@ -13,6 +13,7 @@ import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
@@ -21,9 +22,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.StandingBranches;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /** Remembers, recalls, forgets and proposes, on the branch that is the caller's memory. */
@@ -220,12 +221,12 @@ record MemoryResource(Core core, StandingBranches standing) {
         if (!memory.exists()) {
             return 0;
         }
-        var facts = new LongAdder();
+        var facts = new HashSet<EntityKey>();
         var page =
                 MergePreview.Page.visiting((_, change, _) -> {
                     if (change instanceof Change.OfNode
                             && FactChanges.has(ChangedRow.of(change), MemorySchema.FACT)) {
-                        facts.increment();
+                        facts.add(change.key());
                     }
                 });
         MergeRequest merge =
@@ -235,7 +236,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                                 memory.graph(),
                                 () -> memory.graph().previewMerge(merge, page))
                         .inConflict()
-                + facts.sum();
+                + facts.size();
     }
 
     private Memory.Recalled recall(Call call, MemoryEndpoints.RecallRequest whole) {

@@ -63,6 +63,7 @@ final class PendingEntry {
     private final Set<String> replaced = new LinkedHashSet<>();
     private final Set<String> entities = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /** What other agents can recall only after this entry. */
     private final List<String> added = new ArrayList<>();
@@ -210,6 +211,13 @@ final class PendingEntry {
         }
     }
 
+    /** This fact is deleted for a replacement that a conflict keeps out. */
+    void warnOfLost(PendingEntry rival) {
+        warnings.add(
+                "It was replaced by %s, which a conflict keeps out of the merge. Leave this out to keep it."
+                        .formatted(ValueTexts.of(rival.text.orElseThrow())));
+    }
+
     void noteDeleted(String entity) {
         notes.add("The entity %s is deleted too.".formatted(ValueTexts.of(entity)));
     }
@@ -353,7 +361,7 @@ final class PendingEntry {
                             + property(MemorySchema.EARLIER).orElseThrow());
             added.addAll(earlier(after));
         }
-        var warnings = new ArrayList<String>();
+
         added.stream()
                 .flatMap(each -> Secrets.find(each).stream())
                 .findFirst()

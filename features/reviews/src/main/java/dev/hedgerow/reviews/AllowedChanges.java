@@ -14,8 +14,8 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -67,27 +67,29 @@ final class AllowedChanges {
             long rows,
             Optional<Function<List<ChangedRow>, Interpretation>> interpreter) {
         var changes = new AllowedChanges(rule);
-        var kept = new ArrayList<ChangedRow>();
+        var kept = new LinkedHashMap<EntityKey, ChangedRow>();
         var page =
                 MergePreview.Page.visiting((_, change, bytes) -> {
                     if (interpreter.isEmpty() || !RowViews.isShown(change)) {
                         changes.add(change);
                     } else {
                         ResourceAccount.current().reserve(2 * bytes);
-                        kept.add(ChangedRow.of(change));
+                        kept.put(change.key(), ChangedRow.of(change));
                     }
                 });
         require(
                 graph.previewMerge(merge, page, effect.into()).from().equals(effect.from()),
                 "The branch has got another commit: open it again");
         Interpretation meaning =
-                interpreter.map(each -> each.apply(kept)).orElse(Interpretation.NONE);
+                interpreter
+                        .map(each -> each.apply(List.copyOf(kept.values())))
+                        .orElse(Interpretation.NONE);
         var attached = new HashSet<EntityKey>();
         for (ChangeInterpreter.Entry entry : meaning.entries()) {
             require(entry.objection().isEmpty(), "%s", entry.objection().orElse(""));
             attached.addAll(entry.attachesFreely() ? entry.rows() : List.of());
         }
-        kept.forEach(row -> changes.add(row.change()));
+        kept.values().forEach(row -> changes.add(row.change()));
         changes.links.stream()
                 .filter(link -> !attached.contains(link.key()))
                 .forEach(changes::requireAmongNewNodes);

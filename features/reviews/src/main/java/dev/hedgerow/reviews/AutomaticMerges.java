@@ -249,6 +249,7 @@ public final class AutomaticMerges {
                                     changed ->
                                             each.interpret(
                                                     changed,
+                                                    List.of(),
                                                     target,
                                                     ReviewNotes.refused(core.store(), graph.id())));
             // The rows are read only if they are few.

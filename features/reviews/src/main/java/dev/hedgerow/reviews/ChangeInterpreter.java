@@ -23,10 +23,15 @@ public interface ChangeInterpreter {
     boolean appliesTo(Schema schema);
 
     /**
+     * @param overruled rows of the merged branch that are in a conflict, or have lost one
      * @param target the state before the changes
      * @param refused {@linkplain Entry#line lines} that reviewers have left out or rejected earlier
      */
-    Interpretation interpret(List<ChangedRow> rows, GraphView target, List<String> refused);
+    Interpretation interpret(
+            List<ChangedRow> rows,
+            List<ChangedRow> overruled,
+            GraphView target,
+            List<String> refused);
 
     /**
      * What is made of the rows. Those that it does not name are shown as in any review.

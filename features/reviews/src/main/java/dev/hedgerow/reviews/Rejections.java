@@ -89,7 +89,14 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                                 review,
                                 ("Rejected " + review.id() + "\n\n" + end.reason()).strip())
                         .atHead(
-                                (target, branch) -> withoutLater(changed, target, branch),
+                                (target, branch) -> {
+                                    try (GraphView proposed =
+                                            graph.view(
+                                                    new ViewAddress.AtTimestamp(
+                                                            review.from(), review.commit()))) {
+                                        return withoutLater(changed, target, proposed, branch);
+                                    }
+                                },
                                 (tx, _) -> {
                                     core.accessTokens().requireNotRevoked(tx, principal);
                                     StoredReview now =
@@ -143,13 +150,16 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
      * relationship needs it, and a relationship does not return to a node that was deleted later.
      */
     private static Set<EntityKey> withoutLater(
-            Set<EntityKey> changed, GraphView target, GraphView branch) {
+            Set<EntityKey> changed, GraphView target, GraphView proposed, GraphView branch) {
         EdgeType relationships = branch.schema().edges().getFirst();
         var keys = new LinkedHashSet<>(changed);
+        // A changed node that the target has deleted goes with the relationships that it had
+        // before.
+        var attached = new ArrayList<EntityKey>();
         keys.removeIf(key ->
                 switch (key) {
                     case EntityKey.NodeKey node -> {
-                        var edges = new ArrayList<EntityKey>();
+                        var edges = new ArrayList<EntityKey.EdgeKey>();
                         if (node.type().equals(OpenRow.NODE)
                                 && RowViews.find(target, node).isEmpty()) {
                             List.of(
@@ -157,7 +167,13 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                                             branch.incoming(node, relationships))
                                     .forEach(all -> all.forEach(edge -> edges.add(edge.entity())));
                         }
-                        yield !changed.containsAll(edges);
+                        boolean stays =
+                                edges.stream()
+                                        .anyMatch(edge ->
+                                                !changed.contains(edge)
+                                                        && RowViews.find(proposed, edge).isEmpty());
+                        attached.addAll(stays ? List.of() : edges);
+                        yield stays;
                     }
                     case EntityKey.EdgeKey edge ->
                             RowViews.find(target, edge).stream()
@@ -166,6 +182,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                                             !changed.contains(end)
                                                     && RowViews.find(branch, end).isEmpty());
                 });
+        keys.addAll(attached);
         return keys;
     }
 }

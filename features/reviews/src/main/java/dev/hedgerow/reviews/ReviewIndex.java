@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +149,8 @@ record ReviewIndex(
             ChangeInterpreter.Interpretation meaning =
                     interpreter.appliesTo(target.schema())
                                     || interpreter.appliesTo(preview.schema())
-                            ? collector.interpret(interpreter, refused)
+                            ? collector.interpret(
+                                    interpreter, contested(graph, merge, preview), refused)
                             : ChangeInterpreter.Interpretation.NONE;
             index = indexed(preview, collector, census, meaning);
         } catch (Full _) {
@@ -158,6 +160,13 @@ record ReviewIndex(
             collector.clear();
             return byType(graph, merge, target, source, naming);
         });
+    }
+
+    /** The rows among which are those that a conflict keeps out of a merge. */
+    private static Set<EntityKey> contested(Graph graph, MergeRequest merge, MergePreview preview) {
+        return preview.inConflict() == 0 && merge.resolutions().isEmpty()
+                ? Set.of()
+                : graph.changedBySource(merge);
     }
 
     /** Ends a preview whose rows do not fit. */
@@ -288,15 +297,24 @@ record ReviewIndex(
 
         /** An interpreter holds the values of all rows at once, so they must fit too. */
         private ChangeInterpreter.Interpretation interpret(
-                ChangeInterpreter interpreter, List<String> refused) {
+                ChangeInterpreter interpreter, Set<EntityKey> contested, List<String> refused) {
             long values = 2 * rows.values().stream().mapToLong(Row::bytes).sum();
             if (values > bytesMax) {
                 return ChangeInterpreter.Interpretation.NONE;
             }
             ResourceAccount.current().reserve(values);
+            Set<EntityKey> merged =
+                    rows.values().stream().map(Row::key).collect(Collectors.toSet());
             ChangeInterpreter.Interpretation meaning =
                     interpreter.interpret(
                             rows.values().stream().map(row -> row.read(target, source)).toList(),
+                            contested.stream()
+                                    .filter(key -> !merged.contains(key))
+                                    .flatMap(key -> between(key, target, source).stream())
+                                    .peek(change ->
+                                            ResourceAccount.current().reserve(change.heapBytes()))
+                                    .map(ChangedRow::of)
+                                    .toList(),
                             target,
                             refused);
             ResourceAccount.current().release(values);

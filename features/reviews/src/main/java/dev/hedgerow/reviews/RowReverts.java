@@ -193,7 +193,7 @@ record RowReverts(
                         .toList();
         ChangeInterpreter.Interpretation meaning =
                 isInterpreted
-                        ? interpreter.interpret(all, before, List.of())
+                        ? interpreter.interpret(all, List.of(), before, List.of())
                         : ChangeInterpreter.Interpretation.NONE;
         Set<EntityKey> interpreted = meaning.rows();
         List<ChangedRow> rows =

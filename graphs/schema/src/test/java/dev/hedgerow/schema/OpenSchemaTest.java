@@ -17,6 +17,7 @@ final class OpenSchemaTest {
                 mail: Any? @unique(name: "mail") @index(kind: text)
                 age: I64 | [F64] @required(name: "has age")
                 created: Any? @merge(min)
+                zone: Any? @merge(with: "created")
                 @key(x, y)
             }
             edge R { at: DateTime? @index }
@@ -26,7 +27,7 @@ final class OpenSchemaTest {
     void rulesSurvivePrintingAndStoring() {
         Schema schema = Schemas.parse("a.pg", RULES);
 
-        assertThat(schema.labelRules()).hasSize(8);
+        assertThat(schema.labelRules()).hasSize(9);
         assertThat(Schemas.parse("b.pg", Schemas.print(schema)).labelRules())
                 .containsExactlyInAnyOrderElementsOf(schema.labelRules());
         assertThat(Schemas.decode(Schemas.encode(schema)).labelRules())

@@ -84,6 +84,13 @@ final class MemoryModel {
         final Map<String, Version> own = new LinkedHashMap<>();
         final List<String> unread = new ArrayList<>();
         Map<String, Version> proposed = Map.of();
+
+        /**
+         * The facts of main when it was last merged into the branch, with what the agent has had
+         * merged since.
+         */
+        Map<String, Fact> followed = new HashMap<>();
+
         Optional<Review> review = Optional.empty();
         boolean isHeld;
         boolean mayMissNotices;
@@ -236,6 +243,7 @@ final class MemoryModel {
         boolean follows =
                 found.warnings().stream().noneMatch(warning -> warning.contains("merged"));
         if (follows) {
+            learner.followed = new HashMap<>(main);
             learner.own
                     .entrySet()
                     .removeIf(each -> each.getValue().fact().equals(inMain(each.getKey())));
@@ -495,6 +503,10 @@ final class MemoryModel {
 
     private void merged(Learner learner, Map<String, Optional<Fact>> accepted) {
         accepted.forEach((id, fact) -> {
+            if (!main.containsKey(id)) {
+                // What the agent has forgotten since is a deletion from main now.
+                learner.own.putIfAbsent(id, Version.of(Optional.empty()));
+            }
             main.compute(id, (_, _) -> fact.orElse(null));
             fact.map(Fact::text).ifPresent(reviewedTexts::add);
         });
@@ -502,6 +514,8 @@ final class MemoryModel {
         learner.proposed.forEach((id, version) ->
                 learner.own.computeIfPresent(
                         id, (_, own) -> own.fact().equals(version.fact()) ? null : own));
+        learner.proposed.forEach((id, version) ->
+                learner.followed.compute(id, (_, _) -> version.fact().orElse(null)));
         learner.isHeld = false;
     }
 
@@ -550,7 +564,15 @@ final class MemoryModel {
     private Map<String, Optional<Fact>> shown(
             Learner learner, Review review, List<ChangeView.Group> groups) {
         List<ChangeView.Entry> entries =
-                groups.stream().map(group -> group.entry().orElseThrow()).toList();
+                groups.stream().flatMap(group -> group.entry().stream()).toList();
+        // A relationship is no entry if it lacks an end, and then the review cannot be merged.
+        Review.Effect effect = review.effect().orElseThrow();
+        assertThat(
+                        entries.size() == groups.size()
+                                || effect.openConflicts() > 0
+                                || !effect.violations().isEmpty())
+                .as("%s", groups)
+                .isTrue();
         boolean hasConflicts = !person.conflicts(review).isEmpty();
         Map<String, Optional<Fact>> proposed = changes(learner.proposed);
         var shown = new HashMap<String, Optional<Fact>>();
@@ -614,11 +636,17 @@ final class MemoryModel {
     private void undone(Learner learner, List<String> ids, String reason) {
         for (String id : ids) {
             Version proposed = learner.proposed.remove(id);
+            // It gets the version of main, which is a change of its own if it has not followed that
+            // far.
+            Version restored =
+                    Objects.equals(learner.followed.get(id), main.get(id))
+                            ? null
+                            : Version.of(inMain(id));
             learner.own.computeIfPresent(
                     id,
                     (_, own) ->
                             proposed == null || own.fact().equals(proposed.fact())
-                                    ? Version.of(inMain(id))
+                                    ? restored
                                     : own);
         }
         learner.unread.add(reason);

@@ -186,6 +186,39 @@ final class FactReviewTest extends MemoryFixture {
     }
 
     @Test
+    void rejectedReplacementOfAFactThatMainHasForgottenIsUndone() {
+        String id = robin.remember("3 March", "Release");
+        robin.publish();
+        wren.replace("24 March", id);
+        robin.call("forget", Map.of("facts", List.of(id)));
+        robin.publish();
+        ok(memory.read(wren.propose()).reject("no"));
+
+        assertThat(wren.recall(ALL)).isEmpty();
+    }
+
+    @Test
+    void factThatALosingRivalHasReplacedIsMarked() {
+        String date = robin.remember("3 March");
+        String place = robin.remember("In Oslo");
+        robin.publish();
+        wren.replace("24 March in Bonn", date, place);
+        robin.replace("10 March", date);
+        robin.publish();
+        Reading review = memory.read(wren.propose());
+        review.resolve("ours");
+
+        assertThat(review.texts())
+                .singleElement()
+                .asString()
+                .startsWith("- \"In Oslo\"")
+                .contains("! It was replaced by \"24 March in Bonn\"");
+        review.resolve("theirs");
+        assertThat(review.texts())
+                .containsExactly("~ \"10 March\", \"In Oslo\" → \"24 March in Bonn\"");
+    }
+
+    @Test
     void equalReplacementsDoNotConflict() {
         String id = robin.remember("3 March");
         robin.publish();
