@@ -36,15 +36,22 @@ const CALLS = [
     ),
     "MATCH (f:Fact) WHERE f.text CONTAINS 'allergic' DETACH DELETE f",
 ];
-/** What the agent of docs/tutorial/memory.md remembers. */
-const LEARNT = {
-    facts: [
-        { text: "Ada wants her invoices as PDF by e-mail.", about: ["Ada"] },
-        { text: "Ada pays with the card 4111 1111 1111 1111.", about: ["Ada"] },
-        { text: "Grace is allergic to walnuts.", about: ["Grace"] },
-    ],
-    links: [{ from: "Ada", type: "WORKS_WITH", to: "Grace" }],
-};
+/** What the agent of docs/tutorial/memory.md remembers on its first day, and later in two repositories. */
+const MONDAY = [
+    { text: "Tests run with pnpm test.", about: ["Tests"] },
+    { text: "The shop is deployed on Tuesdays.", about: ["Deployment"] },
+    { text: "Never push to main: open a pull request.", pinned: true, everywhere: true },
+];
+const SHOP = [
+    { text: "Releases are frozen for the spring sale.", about: ["Deployment"], when: "2027-03-01/2027-03-07" },
+    { text: "The password of the staging database is tulip-42-harbour.", about: ["Staging"] },
+    { text: "Grace reviews every change to the checkout.", about: ["Grace", "Checkout"] },
+];
+const LEDGER = [
+    { text: "Tests run with uv run pytest.", about: ["Tests"] },
+    { text: "Grace is away on Fridays.", about: ["Grace"], everywhere: true },
+    { text: "Amounts are integers of cents, never floats.", about: ["Amounts"], pinned: true },
+];
 
 const folder = await mkdtemp(join(tmpdir(), "hedgerow-pictures-"));
 const data = join(folder, "data");
@@ -115,24 +122,52 @@ async function photograph(browser, link, review) {
 
 async function photographMemory(browser) {
     const open = ["--open", join(folder, "memory")];
-    const call = { jsonrpc: "2.0", id: 1, method: "tools/call", params: { name: "remember", arguments: LEARNT } };
-    execFileSync(HEDGEROW, ["mcp", "--memory", ...open, "--as", "robin"], { input: JSON.stringify(call) });
-    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, colorScheme: "dark" });
+    /** A conversation, whose end opens or updates the agent's review. Returns the ids of the facts. */
+    const converse = (agent, scope, facts) => {
+        const call = {
+            jsonrpc: "2.0",
+            id: 1,
+            method: "tools/call",
+            params: { name: "remember", arguments: { facts } },
+        };
+        const words = ["mcp", "--memory", ...open, "--as", agent, "--scope", scope];
+        return JSON.parse(execFileSync(HEDGEROW, words, { input: JSON.stringify(call) })).result.structuredContent.ids;
+    };
+    const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, colorScheme: "dark" });
     const save = (name) => page.screenshot({ path: join(ROOT, "docs/images", name) });
+    const review = async (agent) => {
+        await page
+            .getByRole("link", { name: /^Reviews/ })
+            .first()
+            .click();
+        await page.locator(".review-row", { hasText: agent }).click();
+    };
+    const merge = async () => {
+        await page.getByRole("button", { name: /^Merge \d/ }).click();
+        await page.getByRole("button", { name: /Undo/ }).waitFor();
+    };
+    const [, day] = converse("robin", "shop", MONDAY);
+    const deployed = (when) => ({ text: `The shop is deployed ${when}.`, replaces: [day] });
     page.setDefaultTimeout(60_000);
     await page.goto(await start("Ctrl-C", "console", ...open));
-    const leaveOut = page.getByRole("button", { name: /^Leave out.*4111/ }).first();
+    await merge();
+
+    converse("robin", "shop", [...SHOP, deployed("on Wednesdays")]);
+    converse("robin", "ledger", LEDGER);
+    converse("wren", "shop", [deployed("every day at 10:00, from the release branch")]);
+    await review("robin");
+    const leaveOut = page.getByRole("button", { name: /^Leave out.*password/ });
     await leaveOut.waitFor();
-    await page.locator(".small-drawing").waitFor();
+    await page.locator(".commit-line").first().waitFor();
     await save("memory-review.png");
 
     await leaveOut.click();
-    await page.getByLabel("Why?").fill("Never store card numbers");
-    await page.getByRole("dialog").getByRole("button", { name: "Leave out" }).click();
-    await page.getByRole("button", { name: "Merge 7 changes" }).click();
-    await page.getByRole("button", { name: /Undo/ }).waitFor();
-    await page.getByText("walnuts").first().waitFor();
-    await save("memory-merged.png");
+    await page.getByLabel("Why?").fill("Never store passwords");
+    await page.getByRole("button", { name: "Leave out and erase" }).click();
+    await leaveOut.waitFor({ state: "detached" });
+    await merge();
+    await review("wren");
+    await page.locator(".conflict").screenshot({ path: join(ROOT, "docs/images/memory-rivals.png") });
 }
 
 const browser = await chromium.launch({

@@ -277,7 +277,7 @@ await step("the review of a memory has neither later commits nor later facts", a
     await memory("remember", { facts: [{ text: "Later" }] });
     const before = page.url();
     await page.goto(link(`/g/standing/reviews/${proposal.review}`));
-    await page.getByText("rejecting it removes these rows from the agent's memory").waitFor();
+    await page.getByText("rejecting it removes these changes from the agent's memory").waitFor();
     await page.locator(".commit-line").first().waitFor();
     assert.equal(await page.locator(".commit-line").count(), 1);
     await page.getByRole("heading", { name: "Commits 1" }).waitFor();
@@ -288,6 +288,90 @@ await step("the review of a memory has neither later commits nor later facts", a
     const { facts } = await memory("recall", {});
     assert.equal(facts.map((each) => each.text).join(), "Later");
     await page.goto(before);
+});
+
+const WEEK = "/v1/graphs/week";
+const remember = (token, ...facts) => api("POST", `${WEEK}/memory/remember`, { facts, propose: false }, token);
+const propose = async (token) => (await api("POST", `${WEEK}/memory/propose`, {}, token)).review;
+const entry = (text) => page.locator(".entry", { hasText: text });
+const dialog = page.getByRole("dialog");
+const LONG = `${"The rollback takes ten minutes. ".repeat(60)}It needs two people.`;
+const beforeWeek = page.url();
+let known;
+
+await step("the review of a week shows every fact and all rivals without a click", async () => {
+    const wren = (await api("POST", "/v1/tokens", { name: "wren", right: "write", branches: "agent/" })).token;
+    await api("POST", "/v1/graphs", { name: "week" });
+    await api("PUT", `${WEEK}/memory`);
+    const texts = ["Ada lives in Oslo.", "Deploy on Monday.", "Pay in 14 days.", "Ben has a cat."];
+    known = (await remember(agent, ...texts.map((text) => ({ text })))).ids;
+    await api("POST", `${WEEK}/reviews/${await propose(agent)}/merge`, {});
+    await remember(
+        agent,
+        { text: "Ada lives in Rome.", replaces: [known[0]] },
+        { text: LONG, replaces: [known[1]] },
+        { text: "The PIN is 4711.", about: ["Zoe"] },
+        { text: "ليلى prefers calls before noon.", when: "2027-03", pinned: true },
+    );
+    await api("POST", `${WEEK}/memory/forget`, { facts: known.slice(2), propose: false }, agent);
+    for (const name of ["Ada", "Ben"]) {
+        await remember(agent, ...Array.from({ length: 75 }, (_, n) => ({ text: `${name} ${n}.`, about: [name] })));
+    }
+    await remember(wren, { text: "Deploy daily.", replaces: [known[1]] }, { text: "Pay now.", replaces: [known[2]] });
+    await api("POST", `${WEEK}/reviews/${await propose(wren)}/merge`, {});
+    const address = link(`/g/week/reviews/${await propose(agent)}`);
+
+    await page.goto(address);
+    await page.getByRole("button", { name: "Merge 154 changes" }).waitFor();
+    assert.equal(await page.locator(".entry").count(), 154);
+    const headings = await page.locator(".entry-heading").allTextContents();
+    assert.deepEqual(headings, ["Look at these first", "Ada", "Ben", "About no entity"]);
+    assert.match(await page.locator(".entry").first().textContent(), /4711.*looks like a PIN.*Zoe/);
+    assert.match(await entry("Rome").textContent(), /replacesAda lives in Oslo.→Ada lives in Rome/);
+    assert.match(await entry("cat").textContent(), /forgetsBen has a cat/);
+    assert.match(await entry("noon").textContent(), /pinned.*2027-03/);
+    assert.equal(await entry("noon").locator(".text").getAttribute("dir"), "ltr");
+    await page.locator(".conflict", { hasText: "replaced twice" }).getByText(LONG).waitFor();
+    await page.getByRole("button", { name: /Now in main Pay now. wren/ }).waitFor();
+    await checkAccessibility("review of a memory");
+
+    await page.goto(address);
+    for (const [index, text] of ["Deploy daily.", "The fact is forgotten."].entries()) {
+        const conflict = page.locator(".conflict", { hasText: text });
+        await conflict.getByRole("button", { name: text }).click();
+        await conflict.getByRole("button", { name: "Resolve" }).click();
+        await page.getByText(`${index + 1} of 2 conflicts resolved`).waitFor();
+    }
+    await entry("Pay now.").waitFor();
+});
+
+await step("only a new fact can be erased, and a fact that has changed again is shown anew", async () => {
+    await entry("4711").getByRole("button").click();
+    await dialog.getByText("That is permanent").waitFor();
+    const answer = page.waitForResponse(/leave-out/);
+    await dialog.getByRole("button", { name: "Leave out and erase" }).click();
+    assert.equal((await (await answer).json()).erasures.length, 1);
+    await entry("4711").waitFor({ state: "detached" });
+
+    await entry("Rome").getByRole("button").click();
+    await dialog.getByText("The refused text stays in the history of the branch").waitFor();
+    assert.equal(await dialog.getByRole("button", { name: /erase/ }).count(), 0);
+    await remember(agent, { text: "Ada lives in Bern.", replaces: [known[0]] });
+    await dialog.getByRole("button", { name: "Leave out" }).click();
+    await dialog.getByRole("button", { name: "Read it again" }).click();
+    await entry("Bern").waitFor();
+
+    await remember(agent, { text: "Ada lives in Graz.", replaces: [known[0]] });
+    await page.getByRole("button", { name: "Reject", exact: true }).click();
+    await page.getByLabel(/Why is it not merged/).fill("Not true");
+    await page.getByRole("button", { name: "Reject the changes" }).click();
+    await entry("Graz").waitFor();
+
+    await page.getByRole("button", { name: "Merge 154 changes" }).click();
+    await page.getByRole("heading", { name: "Merged into main" }).waitFor();
+    await entry("Graz").waitFor();
+    assert.equal(await page.locator(".entry").count(), 154);
+    await page.goto(beforeWeek);
 });
 
 await step("a reader sees why there is no merge", async () => {

@@ -23,6 +23,7 @@ function useDrawingKey(draw: () => void): void {
 export function ChangeSection({
     drawing,
     counts,
+    implied = [],
     changes,
     type,
     setType,
@@ -34,6 +35,8 @@ export function ChangeSection({
     /** The review whose changes can be drawn. */
     drawing?: { review: string; version: string; into: string };
     counts: Record<string, Counts>;
+    /** The labels of `counts` whose rows are shown as parts of others. */
+    implied?: string[];
     changes: Change[];
     type: string;
     setType: (type: string) => void;
@@ -54,26 +57,28 @@ export function ChangeSection({
         <section id="changes">
             <h2>
                 Changes <span className="space" />
-                {Object.entries(counts).map(([name, { inserted, updated, deleted }]) => (
-                    <button
-                        key={name}
-                        type="button"
-                        className="chip"
-                        aria-pressed={name === type}
-                        onClick={() => setType(name === type ? "" : name)}
-                    >
-                        {schema.nodes.some((each) => each.name === name.split(":")[0]) ? (
-                            <TypeName hue={hue(schema, name.split(":")[0]!)}>{name}</TypeName>
-                        ) : (
-                            name
-                        )}
-                        {updated > 0 && <span className="changed">~{count(updated)}</span>}
-                        {inserted > 0 && <span className="added">+{count(inserted)}</span>}
-                        {deleted > 0 && <span className="removed">−{count(deleted)}</span>}
-                    </button>
-                ))}
-                {drawing && (
-                    <Button small disabled={changes.length === 0} onClick={drawAll}>
+                {Object.entries(counts)
+                    .filter(([name]) => !implied.includes(name))
+                    .map(([name, { inserted, updated, deleted }]) => (
+                        <button
+                            key={name}
+                            type="button"
+                            className="chip"
+                            aria-pressed={name === type}
+                            onClick={() => setType(name === type ? "" : name)}
+                        >
+                            {schema.nodes.some((each) => each.name === name.split(":")[0]) ? (
+                                <TypeName hue={hue(schema, name.split(":")[0]!)}>{name}</TypeName>
+                            ) : (
+                                name
+                            )}
+                            {updated > 0 && <span className="changed">~{count(updated)}</span>}
+                            {inserted > 0 && <span className="added">+{count(inserted)}</span>}
+                            {deleted > 0 && <span className="removed">−{count(deleted)}</span>}
+                        </button>
+                    ))}
+                {drawing && changes.length > 0 && (
+                    <Button small onClick={drawAll}>
                         <Waypoints /> Draw <kbd>G</kbd>
                     </Button>
                 )}

@@ -58,18 +58,39 @@ function shown(conflict: Conflict, value: Json): ReactNode {
     );
 }
 
+/** Two agents have replaced one fact of a memory, or one has replaced what the other has forgotten. */
+const isRivalry = ({ caption, kind, property }: Conflict): boolean =>
+    (caption?.startsWith("Fact ") ?? false) && (property === "text" || kind === "deleted-and-changed");
+
+/** The whole text of a side of a rivalry. A whole fact also has its scope, time and pin. */
+function rival(conflict: Conflict, value: Json): ReactNode {
+    if (conflict.property) {
+        return shown(conflict, value);
+    }
+    if (value === null) {
+        return <i className="text removed">The fact is forgotten.</i>;
+    }
+    const { text: said = null, earlier: _, ...others } = value as Record<string, Json>;
+    return (
+        <>
+            {shown({ ...conflict, property: "text" }, said)}
+            {Object.keys(others).length > 0 && <code className="muted">{escaped(text(others))}</code>}
+        </>
+    );
+}
+
 const outcome = (conflict: Conflict, value: Json | undefined): string =>
     conflict.property ? brief(value) : value === null ? "the row is deleted" : "the row is kept";
 
 function SideButton({
-    conflict,
+    children,
     side,
     number,
     name,
     chosen,
     choose,
 }: {
-    conflict: Conflict;
+    children: ReactNode;
     side: ConflictSide;
     number: number;
     name: string;
@@ -84,7 +105,7 @@ function SideButton({
                 <span className="space" />
                 {chosen && <CircleCheck className="link" />}
             </span>
-            <span className="side-value">{shown(conflict, side.value)}</span>
+            <span className="side-value">{children}</span>
             <span className="muted">
                 {side.actor && (
                     <>
@@ -108,14 +129,19 @@ interface ConflictOptions {
     id: string;
     branches: { from: string; into: string };
     schema: Schema | undefined;
+    isMemory?: boolean;
     /** Runs the request that stores a decision. */
     deciding: (store: () => Promise<unknown>) => Promise<void>;
     /** The reviewer has committed to the branch. */
     onCommitted: () => void;
 }
 
-/** The one conflict that the keys are for. */
-function OpenConflict({ item, next, ...options }: ConflictOptions & { item: ReviewConflict; next: () => void }) {
+/** @param next only for the one conflict that the keys are for */
+function OpenConflict({
+    item,
+    next,
+    ...options
+}: ConflictOptions & { item: ReviewConflict; next: (() => void) | undefined }) {
     const { graph, id, branches, schema, deciding } = options;
     const { conflict, decision } = item;
     const [take, setTake] = useState<Take | "value" | null>(decision?.take ?? null);
@@ -123,6 +149,7 @@ function OpenConflict({ item, next, ...options }: ConflictOptions & { item: Revi
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const [type, key] = entity(conflict);
+    const rivals = options.isMemory && isRivalry(conflict);
     const isNode = schema?.nodes.some((each) => !schema.open && each.name === type) ?? false;
     const node = useNode(graph, type, key, branches.into, isNode).data?.node;
     const name = conflict.caption ?? (node && caption(schema, type, key, node.properties));
@@ -147,7 +174,7 @@ function OpenConflict({ item, next, ...options }: ConflictOptions & { item: Revi
                           },
                 ),
             );
-            next();
+            next?.();
         } catch (failure) {
             setError(failure as Error);
         } finally {
@@ -156,7 +183,7 @@ function OpenConflict({ item, next, ...options }: ConflictOptions & { item: Revi
     };
     useEffect(() => {
         const press = (event: KeyboardEvent) => {
-            if (!isSingleKey(event)) {
+            if (!next || !isSingleKey(event)) {
                 return;
             }
             const side = SIDES[Number(event.key) - 1];
@@ -174,33 +201,49 @@ function OpenConflict({ item, next, ...options }: ConflictOptions & { item: Revi
     });
     const result = take === "value" ? typed : take && outcome(conflict, conflict[take].value);
     return (
-        <div className="conflict" aria-label={`Conflict ${conflict.id}`} role="group">
-            <header>
-                <span className={`type ${hue(schema, type)}`}>
-                    <b>{name ?? `${type} ${key}`}</b>
-                </span>
-                {name && !conflict.caption && (
-                    <span className="faint">
-                        {type} {key}
+        <div className={next ? "conflict" : "conflict waiting"} aria-label={`Conflict ${conflict.id}`} role="group">
+            {rivals ? (
+                <header>
+                    <b>
+                        {conflict.property
+                            ? "This fact was replaced twice."
+                            : "This fact was both changed and forgotten."}
+                    </b>{" "}
+                    Which version holds?
+                </header>
+            ) : (
+                <header>
+                    <span className={`type ${hue(schema, type)}`}>
+                        <b>{name ?? `${type} ${key}`}</b>
                     </span>
-                )}
-                {conflict.property ? (
-                    <code className="faint">{conflict.property}</code>
-                ) : (
-                    <span className="faint">{conflict.kind.replaceAll("-", " ")}</span>
-                )}
-            </header>
+                    {name && !conflict.caption && (
+                        <span className="faint">
+                            {type} {key}
+                        </span>
+                    )}
+                    {conflict.property ? (
+                        <code className="faint">{conflict.property}</code>
+                    ) : (
+                        <span className="faint">{conflict.kind.replaceAll("-", " ")}</span>
+                    )}
+                </header>
+            )}
             <div className="sides">
                 {SIDES.map((side, index) => (
                     <SideButton
                         key={side}
-                        conflict={conflict}
-                        side={conflict[side]}
+                        side={rivals ? { ...conflict[side], message: "" } : conflict[side]}
                         number={index + 1}
                         chosen={take === side}
-                        name={["Before", branches.into, branches.from][index]!}
+                        name={
+                            (rivals
+                                ? ["Before", `Now in ${branches.into}`, "In this review"]
+                                : ["Before", branches.into, branches.from])[index]!
+                        }
                         choose={() => setTake(side)}
-                    />
+                    >
+                        {(rivals ? rival : shown)(conflict, conflict[side].value)}
+                    </SideButton>
                 ))}
             </div>
             <footer>
@@ -214,7 +257,9 @@ function OpenConflict({ item, next, ...options }: ConflictOptions & { item: Revi
                     />
                 ) : (
                     <span className="muted ellipsis">
-                        {take ? (
+                        {rivals ? (
+                            "Choose one before the merge."
+                        ) : take ? (
                             <>
                                 Result: <code>{result}</code>
                             </>
@@ -300,7 +345,11 @@ function DecidedConflict({ item, open }: { item: ReviewConflict; open: () => voi
                 {conflict.caption ?? entity(conflict).join(" ")} <code className="faint">{conflict.property}</code>
             </span>
             <span className="space" />
-            {decision ? <code>{outcome(conflict, value)}</code> : <span className="changed">open</span>}
+            {decision ? (
+                <code className="ellipsis">{outcome(conflict, value)}</code>
+            ) : (
+                <span className="changed">open</span>
+            )}
         </button>
     );
 }
@@ -345,11 +394,11 @@ export function ConflictSection({
             {conflicts.map((each) =>
                 each === current && each.conflict.kind === "duplicate" ? (
                     <Duplicate key={each.conflict.id} item={each} {...options} />
-                ) : each === current ? (
+                ) : each === current || (options.isMemory && !each.decision && isRivalry(each.conflict)) ? (
                     <OpenConflict
                         key={`${each.conflict.id} ${each.conflict.digest}`}
                         item={each}
-                        next={next}
+                        next={each === current ? next : undefined}
                         {...options}
                     />
                 ) : (

@@ -1,7 +1,7 @@
 /** Requests to merge a branch, and what their merge would do. */
 import { useEffect, useRef, useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
+import type { ChangeGroup, ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
 import { after, get, graphPath, useGraphQueries } from "../base/data";
 import { refreshMs } from "../base/live";
 import { Problem, lineGroups, request, send } from "../base/request";
@@ -12,6 +12,8 @@ export type Take = "base" | "ours" | "theirs";
 
 const CONFLICTS = 100;
 const CHANGES = 50;
+/** The further groups that a page has in a memory. */
+const ENTRIES = 950;
 
 export const reviewPath = (graph: string, id = ""): string =>
     `${graphPath(graph)}/reviews${id && `/${encodeURIComponent(id)}`}`;
@@ -56,18 +58,32 @@ export interface Seen {
     decisions: string;
 }
 
+export const hasEntries = (groups: ChangeGroup[]): boolean => groups.some((group) => group.entry);
+
+/** Whether a decision was refused because the review is no longer what the page shows. */
+export const isStale = (error: unknown): boolean => error instanceof Problem && error.code === "precondition_failed";
+
 const pinned = ({ intoCommit }: Seen): string => intoCommit && `&intoCommit=${intoCommit}`;
 
-export const useGroups = (seen: Seen, label: string) =>
+/** A memory's facts are read without a click. They are one page, which keeps the reviewer's place when it is read again. */
+export const useGroups = (seen: Seen, label: string, isStanding: boolean) =>
     useInfiniteQuery({
         queryKey: ["changes", seen.graph, seen.review, seen, label],
-        queryFn: ({ signal, pageParam }) =>
-            get<ChangeGroupPage>(
-                `${reviewPath(seen.graph, seen.review)}/groups?limit=${CHANGES}${pinned(seen)}` +
-                    (label && `&label=${encodeURIComponent(label)}`) +
-                    after(pageParam),
-                signal,
-            ),
+        queryFn: async ({ signal, pageParam }) => {
+            const read = (limit: number, position: string) =>
+                get<ChangeGroupPage>(
+                    `${reviewPath(seen.graph, seen.review)}/groups?limit=${limit}${pinned(seen)}` +
+                        (label && `&label=${encodeURIComponent(label)}`) +
+                        after(position),
+                    signal,
+                );
+            const first = await read(CHANGES, pageParam);
+            if (!first.next || !(isStanding || hasEntries(first.groups))) {
+                return first;
+            }
+            const rest = await read(ENTRIES, first.next);
+            return { ...rest, groups: [...first.groups, ...rest.groups] };
+        },
         initialPageParam: "",
         getNextPageParam: (page) => page.next,
     });

@@ -3,11 +3,11 @@ import { type ReactNode, useState } from "react";
 import { Bot, CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
 import type { Approvals, Review, ReviewEffect } from "../base/api";
 import { client, useCaller } from "../base/data";
-import { plural, short, totals } from "../base/format";
+import { plural, short } from "../base/format";
 import { Button, Failure, Link, Time } from "../base/parts";
 import { go } from "../base/place";
 import { requestOnce } from "../base/request";
-import { reviewPath } from "./data";
+import { isStale, reviewPath } from "./data";
 
 function Gate({
     tone,
@@ -144,11 +144,8 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
 }
 
 /** The number of changes, or that there is only a new schema. */
-function mergeText({ counts, schema }: ReviewEffect): string {
-    const { inserted, updated, deleted } = totals(counts);
-    const rows = inserted + updated + deleted;
-    return rows === 0 && schema.length > 0 ? "Merge the schema" : `Merge ${plural(rows, "change")}`;
-}
+const mergeText = ({ schema }: ReviewEffect, changes: number): string =>
+    changes === 0 && schema.length > 0 ? "Merge the schema" : `Merge ${plural(changes, "change")}`;
 
 /** What a reviewer can answer instead of a merge. */
 type Answer = "return" | "close";
@@ -202,6 +199,8 @@ export function MergeCard({
     mayMerge,
     mayWrite,
     isCurrent,
+    changes,
+    onStale,
 }: {
     graph: string;
     review: Review;
@@ -211,6 +210,9 @@ export function MergeCard({
     mayWrite: boolean;
     /** Whether the reviewer sees what would be merged now. */
     isCurrent: boolean;
+    changes: number;
+    /** The review has moved on, so that it was not rejected. */
+    onStale: () => void;
 }) {
     const action = useAction();
     const caller = useCaller().data;
@@ -252,8 +254,8 @@ export function MergeCard({
             )}
             {review.standing && (
                 <Gate tone="muted" icon={<Bot />} title={`The memory of ${review.author}`}>
-                    This review covers its branch up to {short(effect.fromCommit)}, and rejecting it removes these rows
-                    from the agent's memory.
+                    This review covers its branch up to {short(effect.fromCommit)}, and rejecting it removes these
+                    changes from the agent's memory.
                 </Gate>
             )}
             {review.notAutomatic && (
@@ -282,7 +284,7 @@ export function MergeCard({
             {answer === null ? (
                 <div className="merge-actions">
                     <Button primary disabled={blocked || action.busy} onClick={() => void merge()}>
-                        {action.busy ? "Merging …" : mergeText(effect)}
+                        {action.busy ? "Merging …" : mergeText(effect, changes)}
                     </Button>
                     {mayApprove && (
                         <Button
@@ -325,7 +327,16 @@ export function MergeCard({
                                     ? { message: text }
                                     : { reason: text, ifFrom: review.standing ? effect.fromCommit : undefined },
                                 onLost,
-                            ).then(() => setAnswer(null)),
+                            ).then(
+                                () => setAnswer(null),
+                                (error: Error) => {
+                                    if (isStale(error)) {
+                                        setAnswer(null);
+                                        onStale();
+                                    }
+                                    throw error;
+                                },
+                            ),
                         )
                     }
                 />

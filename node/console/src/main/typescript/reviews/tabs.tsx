@@ -2,10 +2,17 @@
 import type { ReviewEffect } from "../base/api";
 import { count } from "../base/format";
 import { Chip } from "../base/parts";
-import { changedRows } from "./neighbourhood";
 
-export function ReviewTabs({ effect, conflicts }: { effect: ReviewEffect; conflicts: number }) {
-    const { failedChecks, openConflicts, counts, schema } = effect;
+export function ReviewTabs({
+    effect,
+    conflicts,
+    changes,
+}: {
+    effect: ReviewEffect;
+    conflicts: number;
+    changes: number;
+}) {
+    const { failedChecks, openConflicts, schema } = effect;
     const tabs = [
         {
             id: "effect",
@@ -20,7 +27,7 @@ export function ReviewTabs({ effect, conflicts }: { effect: ReviewEffect; confli
             exists: conflicts > 0,
             note: openConflicts > 0 ? <Chip tone="warn">{count(openConflicts)} open</Chip> : conflicts,
         },
-        { id: "changes", title: "Changes", exists: true, note: count(changedRows(counts)) },
+        { id: "changes", title: "Changes", exists: true, note: count(changes) },
     ];
     return (
         <div className="review-tabs" role="navigation" aria-label="Parts of the review">

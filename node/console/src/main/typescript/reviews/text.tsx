@@ -31,6 +31,12 @@ export function beginning(escapedText: string, characters: number, lines: number
     return kept;
 }
 
+const RIGHT_TO_LEFT = /[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}\p{sc=Adlam}]/gu;
+
+/** By most of its letters. A browser goes by the first, and turns an English sentence that begins with an Arabic name. */
+const direction = (text: string): "ltr" | "rtl" =>
+    2 * (text.match(RIGHT_TO_LEFT)?.length ?? 0) > (text.match(/\p{L}/gu)?.length ?? 0) ? "rtl" : "ltr";
+
 /**
  * @param of with the escapes of the node
  * @param inline whether it stays on one line, as a caption does
@@ -38,7 +44,7 @@ export function beginning(escapedText: string, characters: number, lines: number
 export function Text({ of, inline = false }: { of: string; inline?: boolean }) {
     const all = pieces(of);
     return (
-        <bdi className={inline ? undefined : "text"}>
+        <bdi className={inline ? undefined : "text"} dir={direction(of)}>
             {all.map((piece, index) =>
                 index % 2 === 0 || piece === "\\\\" ? (
                     <Fragment key={index}>{index % 2 === 0 ? piece : "\\"}</Fragment>

@@ -1,18 +1,19 @@
 /** One review: first the effect of the merge, then conflicts and changes. */
 import { useState } from "react";
 import { ArrowRight, Bot, GitBranch, RefreshCw, SquareTerminal } from "lucide-react";
-import type { Commit, Review, ReviewEffect, Schema } from "../base/api";
+import type { ChangeGroup, Commit, Review, ReviewEffect, Schema } from "../base/api";
 import { client, useBranch, useCommits, useSchema } from "../base/data";
 import { count, totals } from "../base/format";
 import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../base/parts";
 import { Bar } from "../frame";
 import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
-import { useComparisons, useConflicts, useGroups, useReview } from "./data";
+import { type Seen, hasEntries, useComparisons, useConflicts, useGroups, useReview } from "./data";
 import { DrawingCard } from "./drawing";
 import { EffectSections, SchemaSection } from "./effect";
 import { Groups, LeftOutSection } from "./groups";
 import { ReviewTabs } from "./tabs";
+import { changedRows } from "./neighbourhood";
 import { EndCard, MergeCard, NoEffectCard } from "./merge";
 
 const COMMITS = 8;
@@ -95,6 +96,18 @@ const more = (
         </Button>
     );
 
+/** In a memory, these rows come and go with the facts. */
+const impliedBy = (groups: ChangeGroup[]): string[] => (hasEntries(groups) ? ["ABOUT", "Entity"] : []);
+
+/** An entry of a memory counts once, whatever its rows are. Without all groups, the rows are counted. */
+function useChangeCount(seen: Seen, { standing }: Review, effect: ReviewEffect): number {
+    const { data, hasNextPage, isPlaceholderData } = useGroups(seen, "", standing);
+    const groups = data?.pages.flatMap((page) => page.groups) ?? [];
+    return hasEntries(groups) && (isPlaceholderData || !hasNextPage)
+        ? groups.reduce((sum, { entry, rows }) => sum + (entry ? 1 : rows), 0)
+        : changedRows(effect.counts);
+}
+
 /** The parts that read the merge result. All of them show the same commits, until the reviewer wants newer ones. */
 function OpenReview({
     graph,
@@ -121,7 +134,8 @@ function OpenReview({
     const comparisons = useComparisons(graph, review, version);
     const conflicts = useConflicts(graph, review.id, version);
     const state = { graph, review: review.id, ...shown(seen) };
-    const changes = useGroups(state, type);
+    const changes = useGroups(state, type, review.standing);
+    const changeCount = useChangeCount(state, review, effect);
     const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
     const samples = groups.flatMap((group) => group.samples);
     const branches = [useBranch(graph, review.from).data, useBranch(graph, review.into).data];
@@ -156,7 +170,7 @@ function OpenReview({
         <div className="review-body">
             <div className="review-main">
                 <Heading review={review} />
-                <ReviewTabs effect={effect} conflicts={conflicts.data?.pages[0]!.total ?? 0} />
+                <ReviewTabs effect={effect} changes={changeCount} conflicts={conflicts.data?.pages[0]!.total ?? 0} />
                 {moved && (
                     <p className="moved" role="status">
                         {committed
@@ -182,6 +196,7 @@ function OpenReview({
                         branches={review}
                         schema={schema}
                         deciding={deciding}
+                        isMemory={review.standing || hasEntries(groups)}
                         onCommitted={() => void commit()}
                         conflicts={conflicts.data.pages.flatMap((page) => page.conflicts)}
                         total={conflicts.data.pages[0]!.total}
@@ -198,6 +213,7 @@ function OpenReview({
                             mayWrite={may(review.from, "write") && !review.standing}
                             onCommitted={() => void commit()}
                             counts={pages[0]!.summary}
+                            implied={impliedBy(groups)}
                             changes={samples}
                             list={(options) => (
                                 <Groups
@@ -222,6 +238,8 @@ function OpenReview({
                     review={review}
                     effect={{ ...effect, ...shown(seen) }}
                     isCurrent={!differs}
+                    changes={changeCount}
+                    onStale={() => void commit()}
                     mayMerge={may(review.into, "merge")}
                     mayWrite={may(review.from, "write")}
                 />
@@ -248,7 +266,7 @@ function OpenReview({
 function MergedChanges({ graph, review, schema }: { graph: string; review: Review; schema: Schema }) {
     const [type, setType] = useState("");
     const seen = { graph, review: review.id, fromCommit: review.merged!, intoCommit: "", decisions: "" };
-    const changes = useGroups(seen, type);
+    const changes = useGroups(seen, type, review.standing);
     const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
     return (
         <Loaded of={changes}>
@@ -259,6 +277,7 @@ function MergedChanges({ graph, review, schema }: { graph: string; review: Revie
                     mayWrite={false}
                     onCommitted={() => undefined}
                     counts={pages[0]!.summary}
+                    implied={impliedBy(groups)}
                     changes={[]}
                     list={(options) => (
                         <Groups {...{ groups, seen, options }} author={review.author} mayMerge={false} />

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
  * escaped yet.
  */
 final class PendingEntry {
-    /** Marked entries come first, and those without an entity last. */
+    /**
+     * Marked entries come first, and those without an entity last. Under a heading, similar texts
+     * meet, so that repetitions are seen.
+     */
     static final Comparator<ChangeInterpreter.Entry> ORDER =
             Comparator.comparing(
                             (ChangeInterpreter.Entry entry) -> entry.view().warnings().isEmpty())
@@ -38,7 +41,11 @@ final class PendingEntry {
                     .thenComparing(entry -> Folding.unaccented(entry.view().heading()))
                     .thenComparing(entry -> entry.view().heading())
                     .thenComparing(entry -> entry.view().kind())
-                    .thenComparing(entry -> entry.view().before().isEmpty());
+                    .thenComparing(entry -> entry.view().before().isEmpty())
+                    .thenComparing(entry -> !entry.view().pinned())
+                    .thenComparing(entry -> entry.view().scope().orElse(""))
+                    .thenComparing(entry -> entry.view().when().orElse(""))
+                    .thenComparing(entry -> entry.view().text().orElse(""));
 
     private static final String FACT = "fact";
     private static final String LINK = "link";

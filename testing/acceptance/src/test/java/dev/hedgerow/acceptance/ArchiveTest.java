@@ -148,7 +148,7 @@ final class ArchiveTest {
             String shown = memory.showOnlyReview();
             String leaveOut =
                     found("Leave some out: (.*)", shown)
-                            .replace("ID…", found("(\\w+) +\\+ Fact \"" + card, shown))
+                            .replace("ID…", found("(\\w+) +\\+ \"" + card, shown))
                             .replace("--reason TEXT", "--reason 'No secrets'");
             String rest = found("Merge the rest with: (.*)", memory.run(leaveOut));
             assertThat(wren.recall()).isEmpty();

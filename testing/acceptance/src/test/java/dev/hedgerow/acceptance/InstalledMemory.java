@@ -71,7 +71,7 @@ record InstalledMemory(Path home, Path directory) {
                         .start();
         McpSyncClient client =
                 McpClient.sync(transport).roundTimeout(Duration.ofMinutes(2)).build();
-        assertThat(client.listTools().list().tools()).hasSize(5);
+        assertThat(client.listTools().list().tools()).hasSize(4);
         try {
             long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
             return new Conversation(transport, client, ProcessHandle.of(pid).orElseThrow());

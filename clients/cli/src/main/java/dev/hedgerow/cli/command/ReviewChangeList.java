@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Review;
@@ -8,14 +9,18 @@ import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Prints the changes of a review, each after its id, and leaves some out. */
 record ReviewChangeList(Session session, String graph, String review) {
     private static final String INDENT = " ".repeat(16);
 
-    ChangeView.Groups page(Optional<String> label, Optional<String> into, PageRequest page) {
+    private ChangeView.Groups page(
+            Optional<String> label, Optional<String> into, PageRequest page) {
         return session.node()
                 .call(
                         ReviewEndpoints.LIST_REVIEW_GROUPS,
@@ -23,16 +28,39 @@ record ReviewChangeList(Session session, String graph, String review) {
                                 graph, review, label, into, page));
     }
 
+    /** What {@code review show} prints: 100 groups, or 1,000 in a memory. */
+    ChangeView.Groups first(Optional<String> into, boolean isStanding) {
+        ChangeView.Groups first = page(Optional.empty(), into, PageRequest.FIRST);
+        return first.next().isPresent() && (isStanding || hasEntries(first))
+                ? page(Optional.empty(), into, PageRequest.first(PageRequest.LIMIT_MAX))
+                : first;
+    }
+
+    static boolean hasEntries(ChangeView.Groups groups) {
+        return entries(groups).findAny().isPresent();
+    }
+
+    private static Stream<ChangeView.Entry> entries(ChangeView.Groups groups) {
+        return groups.groups().stream().flatMap(group -> group.entry().stream());
+    }
+
     void printFirst(ChangeView.Groups groups, String digest) {
-        groups.groups().forEach(this::print);
-        if (!groups.groups().isEmpty()) {
-            session.print(allChanges(groups));
+        if (groups.groups().isEmpty()) {
+            return;
+        }
+        printWithRest(groups);
+        session.print(
+                "Leave some out: "
+                        + session.command(
+                                "review leave-out %s %s ID… --if-from %s --if-decisions %s --reason TEXT"
+                                        .formatted(graph, review, groups.fromCommit(), digest)));
+        if (entries(groups).anyMatch(ChangeView.Entry::erasable)) {
             session.print(
-                    "Leave some out: "
-                            + session.command(
-                                    "review leave-out %s %s ID… --if-from %s --if-decisions %s --reason TEXT"
-                                            .formatted(
-                                                    graph, review, groups.fromCommit(), digest)));
+                    "  With --erase, a new fact is also removed from all commits and files. That is permanent.");
+        }
+        if (entries(groups).anyMatch(each -> each.text().isPresent() && !each.before().isEmpty())) {
+            session.print(
+                    "  For a replacement, the old text returns, and the refused text stays in the history of the branch.");
         }
     }
 
@@ -42,22 +70,51 @@ record ReviewChangeList(Session session, String graph, String review) {
                 + " [ID]";
     }
 
-    void printMerged() {
-        ChangeView.Groups groups = page(Optional.empty(), Optional.empty(), PageRequest.FIRST);
-        groups.groups().forEach(this::print);
+    void printMerged(boolean isStanding) {
+        printWithRest(first(Optional.empty(), isStanding));
+    }
+
+    private void printWithRest(ChangeView.Groups groups) {
+        print(groups, Optional.empty());
+        if (hasEntries(groups)) {
+            session.print("");
+        }
         session.print(allChanges(groups));
     }
 
-    private void print(ChangeView.Group group) {
-        session.lines("  %s  %s".formatted(group.id(), group.text().replace("\n", "\n" + INDENT)));
+    /**
+     * @param continued the heading with which the page before has ended
+     */
+    private void print(ChangeView.Groups page, Optional<String> continued) {
+        Optional<String> last = continued;
+        for (ChangeView.Group group : page.groups()) {
+            if (!heading(group).equals(last)) {
+                last = heading(group);
+                last.ifPresent(session::paragraph);
+            }
+            session.lines(
+                    "  %s  %s".formatted(group.id(), group.text().replace("\n", "\n" + INDENT)));
+        }
+    }
+
+    /** An agent names its entities, so the sign keeps a name from posing as another line. */
+    private static Optional<String> heading(ChangeView.Group group) {
+        return group.entry()
+                .map(entry -> (entry.warnings().isEmpty() ? "# " : "! ") + entry.heading());
     }
 
     void printAll(Optional<String> label) {
         Optional<String> into = Optional.empty();
         Optional<String> after = Optional.empty();
+        Optional<String> heading = Optional.empty();
         do {
             ChangeView.Groups page = page(label, into, PageRequest.of(Optional.empty(), after));
-            var _ = session.answer(page, each -> each.groups().forEach(this::print));
+            Optional<String> continued = heading;
+            var _ = session.answer(page, each -> print(each, continued));
+            heading =
+                    page.groups().reversed().stream()
+                            .findFirst()
+                            .flatMap(ReviewChangeList::heading);
             into = Optional.of(page.intoCommit());
             after = page.next();
         } while (after.isPresent());
@@ -118,6 +175,11 @@ record ReviewChangeList(Session session, String graph, String review) {
                                                                 result.dependents(), "row")));
                                 result.changes().forEach(line -> session.print("  " + line));
                             }
+                            result.erasures()
+                                    .forEach(id ->
+                                            session.print(
+                                                    "The operation %s erases a fact."
+                                                            .formatted(id)));
                             session.print(
                                     result.commit()
                                             .map(commit ->
@@ -137,25 +199,43 @@ record ReviewChangeList(Session session, String graph, String review) {
         return trimmed.commit().isPresent() ? 0 : 1;
     }
 
-    /** The merge with the decisions of the review, in the form of other previews. */
+    /** In a memory, these rows come and go with the facts. */
+    private static Map<String, Counts> summary(ChangeView.Groups groups) {
+        var counts = new LinkedHashMap<>(groups.summary());
+        if (hasEntries(groups)) {
+            counts.keySet().removeAll(List.of("ABOUT", "Entity"));
+        }
+        return counts.isEmpty() ? groups.summary() : counts;
+    }
+
+    /** The conflicts of a page that still need a decision. */
+    static Stream<History.Conflict> open(Review.Effect effect, Review.Conflicts conflicts) {
+        return conflicts.conflicts().stream()
+                .filter(each -> each.decision().isEmpty() && effect.openConflicts() > 0)
+                .map(Review.ReviewConflict::conflict);
+    }
+
+    /**
+     * The merge with the decisions of the review, in the form of other previews.
+     *
+     * @param rivals the conflicts that are printed in another form
+     */
     static History.MergePreview preview(
             Review review,
             Review.Effect effect,
             ChangeView.Groups groups,
-            Review.Conflicts conflicts) {
+            Review.Conflicts conflicts,
+            List<History.Conflict> rivals) {
         return new History.MergePreview(
                 review.graph(),
                 review.from(),
                 review.into(),
                 effect.fromCommit(),
                 effect.intoCommit(),
-                groups.summary(),
+                summary(groups),
                 List.of(),
                 effect.schema().stream().map(Review.SchemaChange::change).toList(),
-                conflicts.conflicts().stream()
-                        .filter(each -> each.decision().isEmpty() && effect.openConflicts() > 0)
-                        .map(Review.ReviewConflict::conflict)
-                        .toList(),
+                open(effect, conflicts).filter(each -> !rivals.contains(each)).toList(),
                 effect.openConflicts(),
                 effect.violations(),
                 conflicts.next().isPresent(),

@@ -2,7 +2,6 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.History;
-import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -126,7 +125,8 @@ public final class ReviewCommands implements PlainCommand.Group {
 
     @Command(
             name = "show",
-            description = "Show a review with its changes, conflicts and failed checks")
+            description =
+                    "Show a review with its conflicts, failed checks and first 100 changes; 1,000 in a memory")
     int show(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id) {
@@ -141,7 +141,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         ended.merged()
                                 .ifPresent(_ ->
                                         new ReviewChangeList(session, ended.graph(), id)
-                                                .printMerged());
+                                                .printMerged(ended.standing()));
                     });
         }
         print(review);
@@ -160,12 +160,18 @@ public final class ReviewCommands implements PlainCommand.Group {
         Review.Conflicts conflicts = graph.reviewConflicts(id, Optional.empty());
         var changes = new ReviewChangeList(session, review.graph(), id);
         ChangeView.Groups groups =
-                changes.page(Optional.empty(), Optional.of(effect.intoCommit()), PageRequest.FIRST);
+                changes.first(Optional.of(effect.intoCommit()), review.standing());
+        boolean isMemory = review.standing() || ReviewChangeList.hasEntries(groups);
+        List<History.Conflict> rivals =
+                ReviewChangeList.open(effect, conflicts)
+                        .filter(each -> isMemory && RivalFacts.matches(each))
+                        .toList();
         new MergeCommands(session)
                 .print(
                         "Merging %s (%s) into".formatted(review.from(), effect.fromCommit()),
-                        ReviewChangeList.preview(review, effect, groups, conflicts),
+                        ReviewChangeList.preview(review, effect, groups, conflicts, rivals),
                         () -> changes.printFirst(groups, effect.decisions()));
+        new RivalFacts(session, review).print(rivals);
         printDecisions(conflicts);
         printChecks(effect);
         review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
@@ -290,7 +296,12 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Option(
                             names = "--with-dependents",
                             description = "Also the rows that cannot stay without these")
-                    boolean withDependents) {
+                    boolean withDependents,
+            @Option(
+                            names = "--erase",
+                            description =
+                                    "Also remove these new facts of a memory from all commits and files, permanently; at most 20")
+                    boolean erase) {
         return new ReviewChangeList(session, graphAddress.graph(), id)
                 .leaveOut(
                         new Review.LeaveOut(
@@ -299,7 +310,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 ifDecisions,
                                 reason,
                                 Optional.of(withDependents),
-                                Optional.empty()));
+                                Optional.of(erase)));
     }
 
     @Command(name = "resolve", description = "Decide about conflicts of a review")

@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The commands and options that no page runs, against a real node. */
 @Timeout(120)
@@ -142,6 +144,79 @@ final class CommandLineTest {
                 branch delete forest l1 --with-forks => exit .*l1 and its 3 forks: add --yes
                 branch delete forest l1 --with-forks --yes => Deleted branch l1 of forest and 3 forks
                 """);
+    }
+
+    @Test
+    void reviewOfAMemoryPrintsAllFactsAndDecidesRivals() {
+        String graph = "/v1/graphs/week";
+        script("graph create week");
+        assertThat(server.ask(server.token(), "PUT", graph + "/memory", null).status())
+                .isEqualTo(200);
+        String robin = agent("robin");
+        String wren = agent("wren");
+        JsonNode known =
+                remember(robin, List.of(Map.of("text", "In Oslo."), Map.of("text", "On Monday.")));
+        script("review merge week " + known.at("/proposal/review").asString());
+        String slow = "Slowly. ".repeat(200) + "Never.";
+        for (String name : List.of("Ada", "Ben")) {
+            remember(
+                    robin,
+                    IntStream.range(0, 75)
+                            .mapToObj(n -> Map.of("text", name + " " + n, "about", List.of(name)))
+                            .toList());
+        }
+        List<JsonNode> day = List.of(known.at("/ids/1"));
+        remember(
+                robin,
+                List.of(
+                        Map.of("text", "The PIN is 4711."),
+                        Map.of("text", "In Rome.", "replaces", List.of(known.at("/ids/0"))),
+                        Map.of("text", slow, "replaces", day)));
+        JsonNode rival = remember(wren, List.of(Map.of("text", "Daily.", "replaces", day)));
+        script("review merge week " + rival.at("/proposal/review").asString());
+        String review =
+                server.get(graph + "/reviews?state=open").json().at("/reviews/0/id").asString();
+
+        String shown = run(List.of("review", "show", "week", review));
+
+        assertThat(shown)
+                .containsSubsequence(
+                        "! Look at these first",
+                        "4711",
+                        "# Ada",
+                        "# Ben",
+                        "\"In Oslo.\" → \"In Rome.\"",
+                        "With --erase",
+                        "stays in the history",
+                        "by wren: \"Daily.\"",
+                        "by robin: \"" + slow + '"')
+                .doesNotContain("There are more", "ABOUT", "CONFLICT  ");
+        assertThat(shown.lines().filter(line -> line.matches(".*\\+ \"(Ada|Ben) .*"))).hasSize(150);
+        assertThat(run(List.of("review", "changes", "week", review))).containsOnlyOnce("# Ben");
+        script(
+                """
+                review show week %rv => hedgerow (?<choose>review resolve \\S+ \\S+) '(?<side>\\S+=theirs)'
+                %choose %side => Stored 1 decision
+                review show week %rv => (?<pin>\\w{12})  \\+ "The PIN.*"Daily." → "Slowly.*--if-from (?<seen>\\w+)
+                review leave-out week %rv %pin --if-from %seen --erase => erases a fact.*--if-from (?<rest>\\w+)
+                review merge week %rv --if-from %rest
+                review show week %rv => merged by admin.*# Ben.*"In Rome."
+                """
+                        .replace("%rv", review));
+    }
+
+    private static String agent(String name) {
+        return server.post(
+                        "/v1/tokens", Map.of("name", name, "right", "write", "branches", "agent/"))
+                .text("token");
+    }
+
+    private static JsonNode remember(String token, List<?> facts) {
+        var answer =
+                server.ask(
+                        token, "POST", "/v1/graphs/week/memory/remember", Map.of("facts", facts));
+        assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+        return answer.json();
     }
 
     private static String piped(String input, String... words) {
