@@ -60,6 +60,13 @@ record MemoryView(
         return memory.read(at, merged, cypher, withScope(parameters));
     }
 
+    /** Why the state lacks the newest data, such as a release that hides commits. */
+    List<String> staleness() {
+        return memory.core()
+                .staleness()
+                .of(memory.graph(), at, answer("RETURN 1", Map.of()).commit());
+    }
+
     /** The first cell of each row. */
     List<Object> column(String cypher, Map<String, ?> parameters) {
         var cells = new ArrayList<Object>();

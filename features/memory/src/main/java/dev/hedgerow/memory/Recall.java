@@ -53,6 +53,14 @@ record Recall(MemoryView view) {
             return new Page(
                     first, Math.max(total - all.size(), 0) + distinct.size() - first.size());
         }
+
+        List<String> entities() {
+            return facts.stream()
+                    .flatMap(fact -> fact.about().stream())
+                    .distinct()
+                    .limit(ENTITIES_MAX)
+                    .toList();
+        }
     }
 
     /** The result has no notices. */
@@ -90,11 +98,7 @@ record Recall(MemoryView view) {
         List<String> entities =
                 question.isEmpty() && about.isEmpty() && when.isEmpty()
                         ? StoredFact.strings(view.column(MAIN_ENTITIES, Map.of()))
-                        : page.facts().stream()
-                                .flatMap(fact -> fact.about().stream())
-                                .distinct()
-                                .limit(ENTITIES_MAX)
-                                .toList();
+                        : page.entities();
         List<String> linked =
                 Stream.of(about, EntityNames.whole(named), entities)
                         .flatMap(List::stream)
@@ -103,14 +107,7 @@ record Recall(MemoryView view) {
         List<Link> links =
                 new LinkSearch(view, question)
                         .find(linked.isEmpty() ? List.copyOf(named.keySet()) : linked);
-        warnings.addAll(
-                view.memory()
-                        .core()
-                        .staleness()
-                        .of(
-                                view.memory().graph(),
-                                view.at(),
-                                view.answer("RETURN 1", Map.of()).commit()));
+        warnings.addAll(view.staleness());
         return new Memory.Recalled(
                 view.shown(page.facts()),
                 page.more(),

@@ -208,23 +208,27 @@ final class MemoryTools {
                                         .formatted(
                                                 link.get("from"), link.get("type"), link.get("to")))
                         .toList());
+        more(
+                        call,
+                        count(found, "moreFacts") + facts.size() - shown.size(),
+                        count(found, "moreLinks"))
+                .ifPresent(text -> content.put("more", text));
+        return answer(call, found, content);
+    }
+
+    private static Optional<String> more(ToolCall call, long facts, long links) {
         var more = new ArrayList<String>();
-        long moreFacts = count(found, "moreFacts") + facts.size() - shown.size();
-        if (moreFacts > 0) {
+        if (facts > 0) {
             more.add(
                     "%s%d more facts"
                             .formatted(
-                                    call.optional("query").isPresent() ? "at least " : "",
-                                    moreFacts));
+                                    call.optional("query").isPresent() ? "at least " : "", facts));
         }
-        if (count(found, "moreLinks") > 0) {
-            more.add("at least %d more links".formatted(count(found, "moreLinks")));
+        if (links > 0) {
+            more.add("at least %d more links".formatted(links));
         }
-        if (!more.isEmpty()) {
-            content.put(
-                    "more", String.join(" and ", more) + ": ask more narrowly, or raise `limit`");
-        }
-        return answer(call, found, content);
+        return Optional.of(String.join(" and ", more) + ": ask more narrowly, or raise `limit`")
+                .filter(_ -> !more.isEmpty());
     }
 
     private static long count(Map<String, Object> response, String name) {
