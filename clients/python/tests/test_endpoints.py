@@ -20,9 +20,7 @@ WITHOUT_METHOD = {
     "for the console": "beginSession endSession checkQuery compare slowQueries",
     "`branches` has the parent of each branch": "showBranchTree",
     "only `hedgerow import` can skip rows": "skippedImportRows",
-    "agents use them through MCP": """
-        showMemory prepareMemory remember forget recall queryMemory propose
-    """,
+    "for the commands that serve an agent": "showMemory brief",
     "for nodes that join a cluster": "joinCluster",
     "an operator's task, which has a command": """
         changeLeader changeRetention checksumMember createJoinToken listInstances

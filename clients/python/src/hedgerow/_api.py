@@ -19,6 +19,7 @@ from .errors import (
 )
 from .graph import Graph
 from .local import LocalClient, open
+from .memory import Memory
 from .models import (
     Approvals,
     ArchivedBackup,
@@ -32,14 +33,18 @@ from .models import (
     Counts,
     DeletedGraph,
     Diff,
+    Fact,
     GraphInfo,
     GraphStorage,
     Import,
     ImportedGraph,
     LeftOut,
+    MemoryProposal,
+    MemoryWrite,
     MergePreview,
     MovePlan,
     NodeChange,
+    Recalled,
     Release,
     Resolution,
     Review,
@@ -85,6 +90,7 @@ __all__ = [
     "Duration",
     "Edge",
     "Explanation",
+    "Fact",
     "Graph",
     "GraphInfo",
     "GraphRules",
@@ -99,6 +105,9 @@ __all__ = [
     "Lifetime",
     "LocalClient",
     "Lock",
+    "Memory",
+    "MemoryProposal",
+    "MemoryWrite",
     "MergeConflictError",
     "MergePreview",
     "MergeRule",
@@ -114,6 +123,7 @@ __all__ = [
     "Point",
     "Policy",
     "QueryError",
+    "Recalled",
     "Release",
     "Resolution",
     "Result",

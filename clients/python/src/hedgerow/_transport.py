@@ -64,6 +64,7 @@ class Call:
         content: The body as it is, read from the start for each attempt.
         key: The idempotency key of a write. ``None`` for a read.
         is_idempotent: Whether it is a write that can be repeated without a key.
+        token: Sent instead of the token of the connection.
     """
 
     method: str
@@ -77,6 +78,7 @@ class Call:
     content: IO[bytes] | None = None
     lock_token: str | None = field(default=None, repr=False)
     is_idempotent: bool = False
+    token: str | None = field(default=None, repr=False)
 
     @property
     def is_write(self) -> bool:
@@ -214,7 +216,8 @@ class Transport:
 
     def _request(self, call: Call) -> tuple[str, str, dict[str, str], Body]:
         headers = {"User-Agent": "hedgerow-python", "Accept": call.accept}
-        if token := self.address.tokens() if self.address.tokens else self.address.token:
+        tokens = self.address.tokens
+        if token := call.token or (tokens() if tokens else self.address.token):
             headers["Authorization"] = f"Bearer {token}"
         if call.key is not None:
             headers["Idempotency-Key"] = call.key

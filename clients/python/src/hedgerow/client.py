@@ -27,6 +27,7 @@ from .automation import Task, Webhooks, _body
 from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 from .fleet import Fleet
 from .graph import Graph, view
+from .memory import AgentTokens, Memory
 from .models import ArchivedBackup, ArchiveStatus, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 from .sources import Sources
@@ -53,6 +54,7 @@ class Client:
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
+        self._agents = AgentTokens(transport)
 
     @property
     def urls(self) -> tuple[str, ...]:
@@ -72,6 +74,17 @@ class Client:
                 fix=f"use graph({graph!r}), and pass at={view!r} to its methods",
             )
         return Graph(self._transport, name)
+
+    def memory(self, name: str, *, agent: str | None = None, scope: str | None = None) -> Memory:
+        """An open graph as the memory of agents.
+
+        Args:
+            name: The graph. :func:`open` creates it if it is missing; a server must have it.
+            agent: Acts under this name, with a token that is limited to the memory, so that other
+                agents recall its facts only after a review. The token ends with :meth:`close`.
+            scope: The project: new facts belong to it, and those of others are not read.
+        """
+        return Memory(self._transport, self._agents, self.graph(name).name, agent, scope)
 
     def graphs(self) -> list[GraphInfo]:
         """All graphs, ordered by name."""
@@ -283,6 +296,7 @@ class Client:
         graphs: Sequence[str] | None = None,
         branches: str | None = None,
         queries: Sequence[str] | None = None,
+        memory: str | None = None,
         valid: timedelta | None = None,
         ownerless: bool | None = None,
         key: str | None = None,
@@ -296,6 +310,7 @@ class Client:
             branches: The prefix of the branches that it can write, such as ``agent/``, or one
                 name followed by ``$``.
             queries: Limits it to running these stored queries of its ``graphs``.
+            memory: Limits it to :meth:`memory` of this graph, instead of ``graphs``.
             valid: How long it is valid. Default: until it is revoked. That of a user needs it.
             ownerless: After a login, creates one that does not depend on the user.
             key: The idempotency key.
@@ -306,6 +321,7 @@ class Client:
             "graphs": [graphs] if isinstance(graphs, str) else graphs,
             "branches": branches,
             "queries": [queries] if isinstance(queries, str) else queries,
+            "memory": memory,
             "validSeconds": None if valid is None else round(valid.total_seconds()),
             "ownerless": ownerless,
         }
@@ -383,6 +399,7 @@ class Client:
 
     def close(self) -> None:
         """Closes the connections."""
+        self._agents.revoke()
         self._transport.close()
 
     def __enter__(self: _Client) -> _Client:

@@ -12,9 +12,10 @@ from pathlib import Path
 from ._managed import ManagedNode
 from ._open import Setting as Setting
 from ._open import open as open
-from ._transport import Transport
+from ._transport import Call, Transport, path
 from .client import Client
 from .errors import HedgerowError, InvalidRequestError
+from .memory import AgentTokens, Memory
 from .models import Token
 
 #: The clients that have a hold. One that nobody refers to keeps it, because a driver may use it.
@@ -29,6 +30,7 @@ class LocalClient(Client):
         self._node = node
         self._is_temporary = is_temporary
         self._bolt_tokens: dict[str, Token] = {}
+        self._memories: set[str] = set()
         _OPEN.add(self)
 
     @property
@@ -38,6 +40,14 @@ class LocalClient(Client):
 
     def __repr__(self) -> str:
         return f"LocalClient({str(self.directory)!r})"
+
+    def memory(self, name: str, *, agent: str | None = None, scope: str | None = None) -> Memory:
+        """:meth:`Client.memory`, which also creates the graph and its indexes."""
+        if name not in self._memories:
+            self.create_graph(name, exist_ok=True)
+            self._transport.json(Call("PUT", path("graphs", name, "memory"), is_idempotent=True))
+            self._memories.add(name)
+        return super().memory(name, agent=agent, scope=scope)
 
     def bolt(self, address: str) -> tuple[str, str, str]:
         """The URI, user and password with which a driver for Neo4j works on a graph or branch.
@@ -89,6 +99,7 @@ class LocalClient(Client):
     def _forked(self) -> None:
         self._is_temporary = False
         self._bolt_tokens = {}
+        self._agents = AgentTokens(self._transport)
         self._node.forked()
 
 

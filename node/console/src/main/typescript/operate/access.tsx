@@ -145,6 +145,7 @@ const CreateToken = () => (
             right: form.get("right"),
             ...(words(form.get("graphs")).length > 0 ? { graphs: words(form.get("graphs")) } : {}),
             ...(form.get("branches") ? { branches: String(form.get("branches")).trim() } : {}),
+            ...(form.get("memory") ? { memory: String(form.get("memory")).trim() } : {}),
             ...(form.get("queries")
                 ? {
                       queries: String(form.get("queries"))
@@ -174,6 +175,8 @@ const CreateToken = () => (
         <input id="branches" name="branches" />
         <label htmlFor="queries">Only runs these stored queries, with commas (empty: no such limit)</label>
         <input id="queries" name="queries" />
+        <label htmlFor="memory">Only uses this memory (empty: no such limit)</label>
+        <input id="memory" name="memory" />
     </Create>
 );
 
@@ -234,7 +237,9 @@ export function AccessView() {
                                     <b>{each.name}</b>,
                                     each.queries
                                         ? `${each.right}, only ${each.queries.join(", ") || "no query"}`
-                                        : each.right,
+                                        : each.memoryOnly
+                                          ? `${each.right}, only as a memory`
+                                          : each.right,
                                     each.graphs?.join(", ") ?? (each.name.includes(" via ") ? "its owner's" : "all"),
                                     each.branches ? `${each.branches}*` : "all",
                                     <Time of={each.createdAt} />,

@@ -19,6 +19,7 @@ import dev.hedgerow.cli.admin.TierCommands;
 import dev.hedgerow.cli.admin.VolumeCommands;
 import dev.hedgerow.cli.agent.ConsoleCommand;
 import dev.hedgerow.cli.agent.McpCommand;
+import dev.hedgerow.cli.agent.MemoryCommands;
 import dev.hedgerow.cli.analytics.AnalyzeCommand;
 import dev.hedgerow.cli.automation.LockCommands;
 import dev.hedgerow.cli.automation.ScheduleCommands;
@@ -130,6 +131,7 @@ final class CommandTree {
             case "erase", "cherry-pick", "history", "revert" -> new HistoryCommands(session);
             case "import" -> new ImportCommand(session);
             case "mcp" -> new McpCommand(session);
+            case "memory" -> new MemoryCommands(session);
             case "merge" -> new MergeCommands(session);
             case "operation" -> new OperationCommands(session);
             case "release" -> new ReleaseCommands(session);

@@ -11,6 +11,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -115,12 +116,20 @@ public final class HedgerowClient {
     /**
      * The tools that use a graph as a memory. Their writes open no review: the caller proposes when
      * its conversation ends.
+     *
+     * @param scope the project of the facts
      */
-    public McpMessages memoryTools(String graph) {
+    public McpMessages memoryTools(String graph, Optional<String> scope) {
         return new McpMessages(
                 transport,
-                "/mcp/memory/%s?propose=false"
-                        .formatted(URLEncoder.encode(graph, StandardCharsets.UTF_8)));
+                "/mcp/memory/%s?propose=false%s"
+                        .formatted(
+                                URLEncoder.encode(graph, StandardCharsets.UTF_8),
+                                scope.map(name ->
+                                                "&scope="
+                                                        + URLEncoder.encode(
+                                                                name, StandardCharsets.UTF_8))
+                                        .orElse("")));
     }
 
     /** Makes this client ask for its token at each request, for one that expires, such as a JWT. */

@@ -162,20 +162,28 @@ public final class ManagedNode implements AutoCloseable {
         return taken;
     }
 
+    /**
+     * Whether a directory is missing, or has nothing but what a new file system or a failed start
+     * leaves.
+     */
+    public static boolean isNew(Path directory) {
+        String[] names = directory.toFile().list();
+        return names == null
+                ? !Files.exists(directory)
+                : Stream.of(names)
+                        .allMatch(name ->
+                                PrivateFolders.PLACEHOLDERS.contains(name)
+                                        || Set.of("logs", "lost+found").contains(name));
+    }
+
     private void prepare() throws IOException {
-        boolean isOurs = !Files.exists(directory);
-        if (Files.isDirectory(directory)) {
-            try (Stream<Path> files = Files.list(directory)) {
-                List<String> names =
-                        files.map(file -> file.getFileName().toString())
-                                .filter(name -> !PrivateFolders.PLACEHOLDERS.contains(name))
-                                .toList();
-                isOurs =
-                        Set.of("logs", "lost+found").containsAll(names)
-                                || Files.isRegularFile(directory.resolve("store/FORMAT"))
-                                || Files.isRegularFile(output);
-            }
+        if (Files.isDirectory(directory) && !Files.isReadable(directory)) {
+            throw new AccessDeniedException(directory.toString());
         }
+        boolean isOurs =
+                isNew(directory)
+                        || Files.isRegularFile(directory.resolve("store/FORMAT"))
+                        || Files.isRegularFile(output);
         if (!isOurs) {
             throw ClientException.local(
                     Failure.INVALID_REQUEST,

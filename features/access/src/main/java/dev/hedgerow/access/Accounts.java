@@ -216,7 +216,8 @@ final class Accounts {
                         Optional.empty(),
                         List.of(),
                         Optional.of("agent/%s/".formatted(user.name())).filter(_ -> isAgent),
-                        Optional.empty());
+                        Optional.empty(),
+                        false);
         var owner =
                 new AccessToken.Owner(
                         isAgent ? Principal.Kind.AGENT : Principal.Kind.PERSON,

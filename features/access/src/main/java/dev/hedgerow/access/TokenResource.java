@@ -122,7 +122,7 @@ final class TokenResource {
     }
 
     private static AccessLevel right(CreateToken requested) {
-        String word = requested.right().orElse("read");
+        String word = requested.right().orElse(requested.memory().isPresent() ? "write" : "read");
         return switch (word) {
             case "read" -> AccessLevel.READ;
             case "write" -> AccessLevel.WRITE;
@@ -188,6 +188,7 @@ final class TokenResource {
                                 Optional.of(Permissions.branchPrefix(principal, _ -> true))
                                         .filter(prefix -> !prefix.isEmpty())),
                 scope.queries().map(List::copyOf),
+                Optional.of(true).filter(_ -> scope.memoryOnly()),
                 Optional.of(Principal.person(principal.actor())).filter(_ -> isOfUser),
                 Optional.of(
                                 principal.grants().stream()
@@ -244,7 +245,27 @@ final class TokenResource {
                 owner);
     }
 
+    private Scope memoryScope(Principal principal, CreateToken requested, String graph) {
+        if (requested.graphs().isPresent() || requested.queries().isPresent()) {
+            throw Call.invalid(
+                    "A token that is limited to a memory has that graph alone: leave out graphs and queries");
+        }
+        if (right(requested) == AccessLevel.ADMINISTER) {
+            throw Call.invalid(
+                    "A token that is limited to a memory has the right 'write', or 'read' to only recall");
+        }
+        return new Scope(
+                Optional.of(new TreeSet<>(List.of(fleet.id(principal, graph)))),
+                List.of(),
+                requested.branches(),
+                Optional.empty(),
+                true);
+    }
+
     private Scope scope(Principal principal, CreateToken requested) {
+        if (requested.memory().isPresent()) {
+            return memoryScope(principal, requested, requested.memory().get());
+        }
         Optional<NavigableSet<GraphId>> graphs =
                 requested
                         .graphs()
@@ -261,7 +282,11 @@ final class TokenResource {
                         .distinct()
                         .toList();
         return new Scope(
-                graphs, patterns, requested.branches(), requested.queries().map(TreeSet::new));
+                graphs,
+                patterns,
+                requested.branches(),
+                requested.queries().map(TreeSet::new),
+                false);
     }
 
     /** The queries need not exist yet. */
@@ -343,6 +368,7 @@ final class TokenResource {
                 token.scope().graphs().map(_ -> names(token.scope())),
                 token.scope().branches(),
                 token.scope().queries().map(List::copyOf),
+                Optional.of(true).filter(_ -> token.scope().memoryOnly()),
                 token.issuer(),
                 ResponseFormats.time(token.created()),
                 token.expires().map(ResponseFormats::time));

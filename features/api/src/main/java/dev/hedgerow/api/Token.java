@@ -14,6 +14,7 @@ import java.util.Optional;
  *     deletion of graphs and the administration of tokens.
  * @param graphs the graphs that the token sees, as far as they exist. Absent: all graphs.
  * @param queries the stored queries to which the token is limited. Absent: it is not limited.
+ * @param memoryOnly whether it can only use its graph as a memory. Absent: it is not limited.
  * @param name the actor of its commits: {@code USER via NAME} if a user owns it
  */
 public record Token(
@@ -25,6 +26,7 @@ public record Token(
         Optional<List<String>> graphs,
         Optional<String> branches,
         Optional<List<String>> queries,
+        Optional<Boolean> memoryOnly,
         String issuer,
         Instant createdAt,
         Optional<Instant> expiresAt) {
@@ -70,6 +72,7 @@ public record Token(
             Optional<List<String>> graphs,
             Optional<String> branches,
             Optional<List<String>> queries,
+            Optional<Boolean> memoryOnly,
             Optional<String> user,
             Optional<List<Grant>> grants) {}
 
@@ -106,6 +109,9 @@ public record Token(
      *     one name followed by {@code $}. Default: all branches. An empty text means none.
      * @param queries names of stored queries. The token can then only run these, on its {@code
      *     graphs}, with their text of {@code main}. A mutation also needs the right {@code write}.
+     * @param memory the name or id of a graph. The token can then call only the endpoints and the
+     *     tools of this memory, and has the right {@code write} by default. It takes no {@code
+     *     graphs} or {@code queries}.
      * @param validSeconds default: never expires. The token of a user needs it.
      * @param ownerless whether an administrator who has signed in creates a token that is
      *     independent of users. Otherwise it has at most the present grants of its owner, and never
@@ -118,7 +124,8 @@ public record Token(
             Optional<String> branches,
             @Constraint(max = 1000) Optional<List<String>> queries,
             @Constraint(min = 1, max = 315_360_000) Optional<Long> validSeconds,
-            Optional<Boolean> ownerless) {
+            Optional<Boolean> ownerless,
+            Optional<String> memory) {
         public CreateToken(
                 String name,
                 Optional<String> right,
@@ -126,7 +133,36 @@ public record Token(
                 Optional<String> branches,
                 Optional<List<String>> queries,
                 Optional<Long> validSeconds) {
-            this(name, right, graphs, branches, queries, validSeconds, Optional.empty());
+            this(
+                    name,
+                    right,
+                    graphs,
+                    branches,
+                    queries,
+                    validSeconds,
+                    Optional.empty(),
+                    Optional.empty());
+        }
+
+        /**
+         * For an agent that writes some branches.
+         *
+         * @param memory the graph to whose memory it is limited
+         */
+        public static CreateToken ofAgent(
+                String name,
+                Optional<String> branches,
+                Optional<String> memory,
+                Optional<Long> validSeconds) {
+            return new CreateToken(
+                    name,
+                    Optional.of("write"),
+                    Optional.empty(),
+                    branches,
+                    Optional.empty(),
+                    validSeconds,
+                    Optional.empty(),
+                    memory);
         }
     }
 

@@ -34,6 +34,8 @@ public record AccessToken(
         Optional<Instant> expires,
         String account,
         Optional<Owner> owner) {
+    private static final String MEMORY = "memory";
+
     /**
      * The user whose grants a credential has, as far as its right and scope go.
      *
@@ -50,18 +52,20 @@ public record AccessToken(
      *     none for an empty text, all if absent
      * @param queries the names of stored queries; if present, the token can run these and do
      *     nothing else
+     * @param memoryOnly whether it can only use its one graph as a memory
      */
     public record Scope(
             Optional<NavigableSet<GraphId>> graphs,
             List<String> patterns,
             Optional<String> branches,
-            Optional<NavigableSet<String>> queries) {
+            Optional<NavigableSet<String>> queries,
+            boolean memoryOnly) {
         /** The maximum number of graphs in the scope of one token. */
         public static final int GRAPHS_MAX = 100;
 
         /** The complete tenant. */
         public static final Scope TENANT =
-                new Scope(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
+                new Scope(Optional.empty(), List.of(), Optional.empty(), Optional.empty(), false);
     }
 
     /** The first token of a tenant. */
@@ -104,6 +108,9 @@ public record AccessToken(
                                                         ids.stream().map(GraphId::value))
                                                 .toList()));
         scope.queries().ifPresent(names -> parts.add("queries " + names));
+        if (scope.memoryOnly()) {
+            parts.add("only as a memory");
+        }
         return String.join(", ", parts);
     }
 
@@ -149,7 +156,10 @@ public record AccessToken(
                 expires.map(Instant::toEpochMilli).orElse(null),
                 scope.graphs().map(AccessToken::encode).orElse(null),
                 scope.branches().orElse(null),
-                scope.queries().map(names -> Tuple.of(names.toArray())).orElse(null),
+                // A node that does not know the last field then allows the token nothing.
+                scope.memoryOnly()
+                        ? Tuple.of()
+                        : scope.queries().map(names -> Tuple.of(names.toArray())).orElse(null),
                 Tuple.ofAll(scope.patterns()),
                 account,
                 owner.map(user ->
@@ -158,11 +168,13 @@ public record AccessToken(
                                         user.id(),
                                         user.name(),
                                         Tuple.ofAll(user.groups())))
-                        .orElse(null));
+                        .orElse(null),
+                scope.memoryOnly() ? MEMORY : null);
     }
 
-    /** Older rows end before the account, or before the owner. */
+    /** Older rows end before the account, the owner, or the limit to a memory. */
     static AccessToken decode(Tuple row) {
+        boolean memoryOnly = row.size() > 13 && !row.isNull(13);
         var scope =
                 new Scope(
                         row.isNull(7)
@@ -170,9 +182,10 @@ public record AccessToken(
                                 : Optional.of(set(row.tuple(7), GraphId::new)),
                         texts(row.tuple(10)),
                         row.isNull(8) ? Optional.empty() : Optional.of(row.string(8)),
-                        row.isNull(9)
+                        row.isNull(9) || memoryOnly
                                 ? Optional.empty()
-                                : Optional.of(set(row.tuple(9), name -> name)));
+                                : Optional.of(set(row.tuple(9), name -> name)),
+                        memoryOnly);
         Optional<Tuple> owner =
                 row.size() <= 12 || row.isNull(12) ? Optional.empty() : Optional.of(row.tuple(12));
         return new AccessToken(

@@ -158,8 +158,8 @@ public final class AccessTokens {
      *
      * @param address of the client
      * @throws HedgerowException UNAUTHENTICATED if it is unknown, has expired, or is for MCP;
-     *     FORBIDDEN if it is limited to stored queries. So every port and route refuses those,
-     *     unless it asks for {@link #anyCaller}.
+     *     FORBIDDEN if it is limited to stored queries or a memory. So every port and route refuses
+     *     those, unless it asks for {@link #anyCaller}.
      */
     public Principal caller(String secret, String address) {
         Principal principal = anyCaller(secret, address);
@@ -175,7 +175,7 @@ public final class AccessTokens {
     }
 
     /**
-     * The same for one who may be an agent, or limited to stored queries.
+     * The same for one who may be an agent, or limited to stored queries or a memory.
      *
      * @throws HedgerowException UNAUTHENTICATED; UNAVAILABLE for a new JWT without its provider
      */
@@ -219,7 +219,8 @@ public final class AccessTokens {
                             token.account(),
                             HexFormat.of().formatHex(hash),
                             token.owner().map(AccessToken.Owner::id),
-                            address));
+                            address,
+                            token.scope().memoryOnly()));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.UNAUTHENTICATED) {
                 audit.count(
@@ -310,7 +311,13 @@ public final class AccessTokens {
                                 Optional.empty(),
                                 Optional.empty(),
                                 new Principal.Credential(
-                                        Principal.Kind.PERSON, "", "", "", Optional.of(""), "")));
+                                        Principal.Kind.PERSON,
+                                        "",
+                                        "",
+                                        "",
+                                        Optional.of(""),
+                                        "",
+                                        false)));
     }
 
     Policy policy(String tenant) {

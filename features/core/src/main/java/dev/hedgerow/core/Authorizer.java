@@ -156,10 +156,21 @@ public final class Authorizer {
         }
     }
 
-    /** The same for a command or procedure of Cypher. */
+    /** {@link #checkListed(Principal, Endpoint, String)} for a command or procedure of Cypher. */
     void checkListed(Principal principal, String call) {
         if (RestrictedTokens.includes(principal) && !RestrictedTokens.allows(call)) {
             throw unlisted(principal, "use " + call);
+        }
+    }
+
+    /**
+     * Refuses a token that is limited to a memory whatever is not a part of it.
+     *
+     * @param isOfMemory whether the route that it calls is one
+     */
+    public void checkMemoryOnly(Principal principal, boolean isOfMemory, String what) {
+        if (principal.credential().memoryOnly() && !isOfMemory) {
+            throw refuse(principal, what, "", Refusal.outsideOfMemory(principal));
         }
     }
 

@@ -98,8 +98,11 @@ public final class Permissions {
                 principal, grant -> grant.has(Privilege.READ) && grant.hasAllGraphs());
     }
 
-    /** Refuses a caller who can do nothing but run stored queries. */
+    /** Refuses a caller who can do nothing but run stored queries, or use a memory. */
     public static void checkUnlimited(Principal principal) {
+        if (principal.credential().memoryOnly()) {
+            throw Refusal.outsideOfMemory(principal);
+        }
         if (Authorizer.has(principal, Privilege.RUN)
                 && !Authorizer.has(principal, Privilege.READ)) {
             throw HedgerowException.of(

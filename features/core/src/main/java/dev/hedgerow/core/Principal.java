@@ -60,6 +60,7 @@ public record Principal(
      * @param hash of its secret, in hexadecimal
      * @param user the id of the user for whom it acts
      * @param address of the client
+     * @param memoryOnly whether it is a token that is limited to the endpoints of a memory
      */
     public record Credential(
             Kind kind,
@@ -67,7 +68,8 @@ public record Principal(
             String client,
             String hash,
             Optional<String> user,
-            String address) {}
+            String address,
+            boolean memoryOnly) {}
 
     /** The node's own work for a tenant. */
     public static Principal ofNode(
@@ -80,7 +82,7 @@ public record Principal(
                 List.of(grant),
                 Optional.empty(),
                 Optional.empty(),
-                new Credential(Kind.NODE, account, account, "", Optional.empty(), ""));
+                new Credential(Kind.NODE, account, account, "", Optional.empty(), "", false));
     }
 
     public Kind kind() {
@@ -89,7 +91,8 @@ public record Principal(
 
     /** The node's own work with the grants and quotas of this caller, who is not its author. */
     public Principal named(String other) {
-        var node = new Credential(Kind.NODE, "", credential.client(), "", Optional.empty(), "");
+        var node =
+                new Credential(Kind.NODE, "", credential.client(), "", Optional.empty(), "", false);
         return new Principal(account, other, tenant, grants, ceiling, query, node);
     }
 

@@ -103,6 +103,15 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                 "a token for all branches");
     }
 
+    static HedgerowException outsideOfMemory(Principal principal) {
+        return of(
+                principal,
+                "The token of %s is limited to one memory: use it with 'hedgerow mcp --memory GRAPH', /mcp/memory/GRAPH or the memory's endpoints, or ask for another token"
+                        .formatted(principal.actor()),
+                "needs",
+                "a token that is not limited to a memory");
+    }
+
     private String advice(Principal user) {
         String allowed =
                 user.grants().stream()

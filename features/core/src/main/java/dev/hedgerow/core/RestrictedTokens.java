@@ -31,10 +31,24 @@ import java.util.Set;
  * <p>An entry only admits a call. {@link Authorizer} still decides about its graph and branch.
  */
 public final class RestrictedTokens {
+    /**
+     * All that a token for one memory may call. The limit applies where a request enters, so the
+     * statements of the memory itself run with the token's grant.
+     */
+    private static final Set<Endpoint<?, ?>> OF_MEMORY =
+            Set.of(
+                    AccessEndpoints.SHOW_OWN_TOKEN,
+                    MemoryEndpoints.BRIEF,
+                    MemoryEndpoints.FORGET,
+                    MemoryEndpoints.PROPOSE,
+                    MemoryEndpoints.RECALL,
+                    MemoryEndpoints.REMEMBER,
+                    MemoryEndpoints.SHOW_MEMORY);
+
+    /** What a token for some branches may call besides. */
     private static final Set<Endpoint<?, ?>> ROUTES =
             Set.of(
                     // It reads.
-                    AccessEndpoints.SHOW_OWN_TOKEN,
                     ArchiveEndpoints.EXPORT,
                     ArchiveEndpoints.LIST_BACKUPS,
                     ArchiveEndpoints.WAKE_GRAPH,
@@ -111,13 +125,6 @@ public final class RestrictedTokens {
                     TransactionEndpoints.RENEW_TRANSACTION,
                     TransactionEndpoints.ROLL_BACK_TRANSACTION,
                     TransactionEndpoints.RUN_STATEMENT,
-                    // It uses the memory.
-                    MemoryEndpoints.BRIEF,
-                    MemoryEndpoints.FORGET,
-                    MemoryEndpoints.PROPOSE,
-                    MemoryEndpoints.RECALL,
-                    MemoryEndpoints.REMEMBER,
-                    MemoryEndpoints.SHOW_MEMORY,
                     // It opens, updates and withdraws its reviews. An undo is one of them.
                     ReviewEndpoints.CLOSE_REVIEW,
                     ReviewEndpoints.OPEN_REVIEW,
@@ -164,7 +171,12 @@ public final class RestrictedTokens {
     }
 
     public static boolean allows(Endpoint<?, ?> endpoint) {
-        return ROUTES.contains(endpoint);
+        return isOfMemory(endpoint) || ROUTES.contains(endpoint);
+    }
+
+    /** Whether a token that is limited to a memory may call it. */
+    public static boolean isOfMemory(Endpoint<?, ?> endpoint) {
+        return OF_MEMORY.contains(endpoint);
     }
 
     static boolean allows(String call) {

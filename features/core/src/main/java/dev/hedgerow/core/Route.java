@@ -126,9 +126,4 @@ public record Route(
                                 each.level() != Privilege.READ && each.level() != Privilege.RUN)
                         .isPresent();
     }
-
-    public boolean admitsLimitedTokens() {
-        return right.filter(each -> each.level() == Privilege.RUN || each.exemptsPersons())
-                .isPresent();
-    }
 }

@@ -56,11 +56,17 @@ public enum GraphFormat {
             "",
             "(?s)<\\?xml.*<graphml.*(?:<key id=\"labels\" for=\"node\"|<node id=\"n[0-9]++\" labels=\":)",
             ApocFiles::graphMl),
+    /** Its facts are remembered like those of an agent, so the command line reads it. */
     MCP_MEMORY(
             "the file of the MCP memory server",
             "",
             "\\{\\s*+(?:\"type\": ?\"(?:entity|relation)\",[^\\n]*\"(?:entity|relation)Type\"|\"name\":[^\\n]*\"entityType\":[^\\n]*\"observations\":)",
-            JsonGraphs::memory),
+            (files, _) -> {
+                throw files.getFirst()
+                        .invalid(
+                                1,
+                                "this is the file of the MCP memory server: add it to a memory with 'hedgerow import MEMORY FILE'");
+            }),
     KUZU("an export of Kuzu or LadybugDB", "", "(?!)", KuzuExport::read),
     LDBC("the CSV of LDBC SNB", "", "(?:\\w++\\|){0,3}\\w++\\.id\\|\\w++\\.id\\b", Ldbc::read),
     GML(

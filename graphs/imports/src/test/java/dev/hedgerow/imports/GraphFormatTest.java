@@ -205,6 +205,7 @@ final class GraphFormatTest {
                     a.json ~ {"nodes": [{"id": 1}], "adjacency": [[{"id": 1}]]}       ~ without 'links' or 'edges'
                     a.gexf ~ <gexf><graph><node id="1"><nodes/></node></graph></gexf> ~ a.gexf:1: the GEXF cannot be read: nested
                     a.gexf ~ <!DOCTYPE gexf [<!ENTITY e SYSTEM "a.gexf">]><gexf>&e;</gexf> ~ "e" was referenced, but not declared
+                    a.jsonl ~ {"type":"entity","name":"Ines","entityType":"person"}   ~ add it to a memory with
                     a.nq   ~ <a:a> <a:b> <a:c> <a:d> .                                ~ a.nq:1: the file is N-Quads
                     """)
     void errorNamesFileAndLine(String name, String content, String error) throws IOException {
@@ -227,7 +228,6 @@ final class GraphFormatTest {
                     NODE_LINK ~ {"a": ~ [
                     APOC_JSON ~ {"a": " ~ x
                     APOC_CSV ~ _id,_labels," ~ x
-                    MCP_MEMORY ~ {"a": ~ [
                     LDBC ~ id ~ |
                     GEXF ~ <gexf><graph><node id=" ~ x
                     """)

@@ -26,14 +26,17 @@ final class AgentTokens {
     private final Session session;
     private final String name;
     private final Optional<String> branches;
+    private final Optional<String> memory;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable Token token;
     private Instant renewal = Instant.MIN;
 
     /**
      * @param branches by default {@code agent/USER/}, as with OAuth
+     * @param memory the graph to whose memory they are limited
      */
-    AgentTokens(Session session, String name, Optional<String> branches) {
+    AgentTokens(Session session, String name, Optional<String> branches, Optional<String> memory) {
+        this.memory = memory;
         this.session = session;
         this.name = name;
         this.branches = branches;
@@ -72,12 +75,10 @@ final class AgentTokens {
                 session.node()
                         .call(
                                 AccessEndpoints.CREATE_TOKEN,
-                                new Token.CreateToken(
+                                Token.CreateToken.ofAgent(
                                         name,
-                                        Optional.of("write"),
-                                        Optional.empty(),
                                         Optional.of(prefix),
-                                        Optional.empty(),
+                                        memory,
                                         Optional.of(VALID.toSeconds())));
         if (created.token().isEmpty()) {
             throw HedgerowException.of(

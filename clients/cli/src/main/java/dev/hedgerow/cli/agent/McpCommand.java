@@ -1,12 +1,12 @@
 package dev.hedgerow.cli.agent;
 
-import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OfGraph;
-import dev.hedgerow.api.Token;
+import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.Graphs;
 import dev.hedgerow.client.HedgerowClient;
@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +28,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -40,7 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @Command
 public final class McpCommand {
-    private static final String MEMORY = "memory";
+    static final String MEMORY = "memory";
     private static final int RUNNING_MAX = 16;
     private static final int PARSE_ERROR = -32700;
     private static final int INTERNAL_ERROR = -32603;
@@ -69,7 +69,7 @@ public final class McpCommand {
                 "  HEDGEROW_TOKEN=hg_… hedgerow mcp",
                 "",
                 "A memory in a directory that several agents can share, without a server:",
-                "  hedgerow mcp --memory --open ~/memory --as robin",
+                "  hedgerow mcp --memory --open ~/memory --as robin --scope-from-git",
             })
     int serve(
             @Option(
@@ -80,97 +80,26 @@ public final class McpCommand {
                             description =
                                     "Serve only the tools of a memory, in the graph 'memory' or this one")
                     Optional<String> memory,
-            @Option(
-                            names = "--as",
-                            paramLabel = "NAME",
-                            description =
-                                    "With --open or a login: write under this name, without the right to administer")
-                    Optional<String> name,
-            @Option(
-                            names = "--branches",
-                            paramLabel = "PREFIX",
-                            description =
-                                    "With --as: write only to these branches, so that a merge becomes a review")
-                    Optional<String> branches,
-            @Option(
-                            names = "--set",
-                            paramLabel = "SETTING=VALUE",
-                            description =
-                                    "With --open: a setting of the node, or heap; can be repeated")
-                    @Nullable Map<String, String> given,
-            @Option(
-                            names = "--embedding-model",
-                            paramLabel = "NAME",
-                            description = "With --open: a model to remember, or none to forget it")
-                    Optional<String> model)
+            @Mixin AgentOptions agent,
+            @Mixin ScopeOptions scopes)
             throws IOException {
-        Map<String, String> settings = new HashMap<>(given == null ? Map.of() : given);
-        model.ifPresent(each -> settings.put("embedding-model", each));
-        return start(settings, name, branches, memory);
-    }
-
-    private int start(
-            Map<String, String> settings,
-            Optional<String> name,
-            Optional<String> branches,
-            Optional<String> memory)
-            throws IOException {
-        if (name.isEmpty() && branches.isPresent()) {
-            throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
+        if (memory.isEmpty() && scopes.isGiven()) {
+            throw UsageErrors.of("--scope and --scope-from-git need --memory");
         }
-        if (session.isSignedIn() && settings.isEmpty()) {
-            var tokens = new AgentTokens(session, name.orElse("mcp"), branches);
-            return converse(session.node(tokens::current), memory, tokens::revoke);
-        }
-        Optional<ManagedNode> node = session.managed(settings);
-        if (node.isEmpty() && (name.isPresent() || !settings.isEmpty())) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "--set and --embedding-model need --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
-        }
+        Optional<String> scope = scopes.scope(session);
+        Optional<ManagedNode> node = agent.managed(session);
         if (node.isPresent() && memory.isPresent()) {
-            prepareMemory(node.get().client(Optional.empty()), memory.get(), name.isPresent());
-        } else if (branches.isPresent()) {
-            Graphs graphs = node.orElseThrow().client(Optional.empty()).graphs();
+            prepareMemory(
+                    node.get().client(Optional.empty()), memory.get(), agent.name.isPresent());
+        } else if (node.isPresent() && agent.branches.isPresent()) {
+            Graphs graphs = node.get().client(Optional.empty()).graphs();
             // An agent that is restricted to branches cannot create a graph.
             if (graphs.list(Optional.of(1), Optional.empty()).graphs().isEmpty()) {
                 createGraph(graphs, MEMORY);
             }
         }
-        return name.isEmpty()
-                ? converse(session.node(), memory, () -> {})
-                : converseAs(
-                        node.orElseThrow(),
-                        name.get(),
-                        branches.or(() -> memory.map(_ -> "agent/")),
-                        memory);
-    }
-
-    private int converseAs(
-            ManagedNode node, String name, Optional<String> branches, Optional<String> memory)
-            throws IOException {
-        HedgerowClient administrator = node.client(Optional.empty());
-        Token token =
-                administrator.call(
-                        AccessEndpoints.CREATE_TOKEN,
-                        new Token.CreateToken(
-                                name,
-                                Optional.of("write"),
-                                Optional.empty(),
-                                branches,
-                                Optional.empty(),
-                                Optional.empty()));
-        return converse(
-                node.client(token.token()),
-                memory,
-                () -> {
-                    if (node.isRunning()) {
-                        var _ =
-                                administrator.call(
-                                        AccessEndpoints.REVOKE_TOKEN,
-                                        new AccessEndpoints.OfToken(token.id()));
-                    }
-                });
+        AgentOptions.Connection connection = agent.connect(session, memory);
+        return converse(connection.client(), memory, scope, connection.revoke());
     }
 
     /**
@@ -178,7 +107,8 @@ public final class McpCommand {
      *
      * @param revoke runs once, at the end
      */
-    private int converse(HedgerowClient agent, Optional<String> memory, Runnable revoke)
+    private int converse(
+            HedgerowClient agent, Optional<String> memory, Optional<String> scope, Runnable revoke)
             throws IOException {
         // A signal can arrive while the end of the input is handled, and must wait for that.
         var end =
@@ -196,7 +126,8 @@ public final class McpCommand {
             });
             // An earlier conversation can have been killed before it proposed.
             memory.ifPresent(graph -> propose(agent, graph));
-            return relay(memory.map(agent::memoryTools).orElseGet(agent::mcp));
+            return relay(
+                    memory.map(graph -> agent.memoryTools(graph, scope)).orElseGet(agent::mcp));
         } finally {
             runOnce(end);
         }

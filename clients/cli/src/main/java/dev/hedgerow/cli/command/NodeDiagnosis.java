@@ -234,7 +234,10 @@ final class NodeDiagnosis {
                                     self.name(),
                                     self.right(),
                                     TokenCommands.scope(
-                                            self.graphs(), self.branches(), self.queries())));
+                                            self.graphs(),
+                                            self.branches(),
+                                            self.queries(),
+                                            self.memoryOnly())));
             return true;
         } catch (ClientException e) {
             bad("token", e.detail(), "set HEDGEROW_TOKEN, or run on the node's own machine");

@@ -62,9 +62,8 @@ public final class TokenCommands implements PlainCommand.Group {
             @Option(
                             names = "--right",
                             paramLabel = "read|write|administer",
-                            defaultValue = "read",
-                            description = "Its right; default: read")
-                    Allowed right,
+                            description = "Its right; default: read, and write with --memory")
+                    Optional<Allowed> right,
             @Option(
                             names = "--graph",
                             paramLabel = "GRAPH",
@@ -83,6 +82,12 @@ public final class TokenCommands implements PlainCommand.Group {
                             description = "Limit it to running this stored query; can be repeated")
                     @Nullable List<String> queries,
             @Option(
+                            names = "--memory",
+                            paramLabel = "GRAPH",
+                            description =
+                                    "Limit it to remembering, recalling, forgetting and proposing in this graph")
+                    Optional<String> memory,
+            @Option(
                             names = "--valid",
                             paramLabel = "TIME",
                             description =
@@ -95,12 +100,13 @@ public final class TokenCommands implements PlainCommand.Group {
         var requested =
                 new Token.CreateToken(
                         name,
-                        Optional.of(right.toString()),
+                        right.map(Allowed::toString),
                         Optional.ofNullable(graphs),
                         branches,
                         Optional.ofNullable(queries),
                         valid.map(text -> Durations.parse(text).toSeconds()),
-                        Optional.of(true).filter(_ -> ownerless));
+                        Optional.of(true).filter(_ -> ownerless),
+                        memory);
         Token made = session.node().call(AccessEndpoints.CREATE_TOKEN, requested);
         return session.answer(made, this::print);
     }
@@ -175,11 +181,11 @@ public final class TokenCommands implements PlainCommand.Group {
                         self.name(),
                         self.tenant(),
                         self.right(),
-                        scope(self.graphs(), self.branches(), self.queries()));
+                        scope(self.graphs(), self.branches(), self.queries(), self.memoryOnly()));
     }
 
     private static String scope(Token token) {
-        return scope(token.graphs(), token.branches(), token.queries())
+        return scope(token.graphs(), token.branches(), token.queries(), token.memoryOnly())
                 + (token.name().startsWith(token.issuer() + " via ")
                         ? ", within the grants of its owner"
                         : "");
@@ -188,9 +194,11 @@ public final class TokenCommands implements PlainCommand.Group {
     static String scope(
             Optional<List<String>> graphs,
             Optional<String> branches,
-            Optional<List<String>> queries) {
+            Optional<List<String>> queries,
+            Optional<Boolean> memoryOnly) {
         return graphs.map(names -> names.isEmpty() ? "no graph" : String.join(", ", names))
                         .orElse("all graphs")
+                + (memoryOnly.orElse(false) ? ", only as a memory" : "")
                 + branches.map(prefix ->
                                 prefix.isEmpty()
                                         ? ", no branch"

@@ -143,20 +143,15 @@ final class AgentScript {
 
         Conversation(String agent) {
             var request =
-                    new Token.CreateToken(
-                            agent,
-                            Optional.of("write"),
-                            Optional.of(List.of(GRAPH)),
-                            Optional.of("agent/"),
-                            Optional.empty(),
-                            Optional.empty());
+                    Token.CreateToken.ofAgent(
+                            agent, Optional.of("agent/"), Optional.of(GRAPH), Optional.empty());
             Optional<String> token = person.call(AccessEndpoints.CREATE_TOKEN, request).token();
             this.tools =
                     HedgerowClient.connect(
                                     person.address().withToken(token),
                                     environment,
                                     Duration.ofSeconds(30))
-                            .memoryTools(GRAPH);
+                            .memoryTools(GRAPH, Optional.empty());
         }
 
         void remember(String text, String about, List<String> replaces) {

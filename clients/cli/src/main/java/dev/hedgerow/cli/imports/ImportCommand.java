@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
@@ -37,14 +38,16 @@ public final class ImportCommand {
             It proposes types, keys and edges, writes them to GRAPH.pg, creates the graph and
             loads the files. If GRAPH.pg exists, it is used. A later import of newer files shows
             what changes. Columns are mapped as with 'hedgerow load'. Cypher scripts, the exports
-            of APOC, Kuzu and LDBC, GML, GEXF, edge lists, node-link JSON, triples and the MCP
-            memory file become an open graph. A directory or a ZIP archive stands for its files.
+            of APOC, Kuzu and LDBC, GML, GEXF, edge lists, node-link JSON and triples become
+            an open graph. Markdown and the file of the MCP memory server are added to a memory.
+            A directory or a ZIP archive stands for its files.
 
             Examples:
               hedgerow import shop customers.csv products.csv orders.csv
               hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
               hedgerow import shop customers.csv --sync
               hedgerow import movies movies.cypher
+              hedgerow import memory MEMORY.md --scope-from-git --open ~/memory
               HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
               NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
 
@@ -99,16 +102,21 @@ public final class ImportCommand {
                             description =
                                     "Treat this token as null in string columns too; other columns already treat NA, N/A and - as null")
                     @Nullable List<String> nulls,
+            @Mixin ScopeOptions scopes,
             @Mixin DatabaseOptions database,
             @Mixin FileOptions fileOptions)
             throws IOException {
-        boolean exists = exists(graphAddress);
         database.requireFor(files.getFirst());
         boolean hasOptions = Stream.of(repeated, mark, nulls).anyMatch(Objects::nonNull);
         hasOptions |=
                 sync || missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
-            return copy(graphAddress, files, database, exists, hasOptions || fileOptions.isGiven());
+            return copy(
+                    graphAddress,
+                    files,
+                    database,
+                    exists(graphAddress),
+                    hasOptions || fileOptions.isGiven() || scopes.isGiven());
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
@@ -117,6 +125,11 @@ public final class ImportCommand {
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
+            if (MemoryImport.takes(inputs, scopes)) {
+                return new MemoryImport(of.apply(inputs), scopes.scope(session))
+                        .run(hasOptions || fileOptions.isGiven());
+            }
+            boolean exists = exists(graphAddress);
             Optional<GraphFormat> format = fileOptions.format(inputs);
             var separator = Optional.ofNullable(fileOptions.separator);
             return format.isPresent()

@@ -35,7 +35,7 @@ public final class HelpLayout {
                     new Section("Automation", "", "source schedule webhook"),
                     new Section(
                             "Agents and access",
-                            "mcp console token",
+                            "mcp memory console token",
                             "login logout user policy oidc audit"),
                     new Section("DynamoDB API", "", "table"),
                     new Section(

@@ -270,6 +270,14 @@ public final class Session {
         return (options.open.isPresent() ? "`%s`" : "'%s'").formatted(command(arguments));
     }
 
+    /**
+     * Whether {@code --open} names a directory without a database, which {@link #managed} would
+     * create.
+     */
+    public boolean opensNewDirectory() {
+        return options.open.filter(path -> ManagedNode.isNew(Path.of(absolute(path)))).isPresent();
+    }
+
     /** The configuration of an agent passes through no shell, which would expand the tilde. */
     private String absolute(String path) {
         String home = variable("HOME").orElse(System.getProperty("user.home"));

@@ -11,10 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,70 +19,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The file of the MCP reference server for memory, and the node-link JSON of NetworkX and D3. */
+/** The node-link JSON of NetworkX and D3. */
 public final class JsonGraphs {
-    private static final String ENTITY = "Entity";
-    private static final String ABOUT = "ABOUT";
+
     private static final String NODES = "nodes";
     private static final Set<String> ARRAYS = Set.of(NODES, "links", "edges");
 
     private JsonGraphs() {}
-
-    /**
-     * The graph is a memory for agents: {@code (:Fact {text})-[:ABOUT]->(:Entity {name})}, and
-     * links between entities. The reference server does not check the ends of a relation.
-     */
-    public static void memory(List<GraphFile> files, GraphSink sink) {
-        sink.imply(name -> Optional.of(new GraphSink.Implied(ENTITY, Map.of("name", name))));
-        for (GraphFile file : files) {
-            sink.begin(file)
-                    .rows(
-                            bytes -> JsonObjects.of(bytes, file.name(), OptionalLong.empty()),
-                            row -> {
-                                var line = new Members(row.values());
-                                // other servers leave the type out
-                                switch (row.values().containsKey("type")
-                                        ? line.text("type")
-                                        : row.values().containsKey("relationType")
-                                                ? "relation"
-                                                : "entity") {
-                                    case "entity" -> entity(line, sink);
-                                    case "relation" ->
-                                            sink.relationship(
-                                                    line.text("from"),
-                                                    linkType(line.text("relationType")),
-                                                    line.text("to"),
-                                                    line.without(
-                                                            "type", "from", "to", "relationType"));
-                                    default ->
-                                            throw new IllegalArgumentException(
-                                                    "expected the type entity or relation");
-                                }
-                            });
-        }
-    }
-
-    /**
-     * An observation has no subject, and a fact is recalled alone, so its text names the entity.
-     */
-    private static void entity(Members line, GraphSink sink) {
-        String name = line.text("name");
-        Map<String, @Nullable Object> properties = line.without("entityType", "observations");
-        properties.put("type", line.text("entityType"));
-        sink.node(name, List.of(ENTITY), properties);
-        List<String> observations = line.texts("observations").stream().distinct().toList();
-        for (int i = 0; i < observations.size(); i++) {
-            String fact = GraphSink.scoped(name, i);
-            sink.node(fact, List.of("Fact"), Map.of("text", name + ": " + observations.get(i)));
-            sink.relationship(fact, ABOUT, name, Map.of());
-        }
-    }
-
-    /** The type as a memory spells it, or its tools could not forget the link. */
-    private static String linkType(String relation) {
-        String type = relation.strip().replaceAll("\\s+", "_").toUpperCase(Locale.ROOT);
-        return type.equals(ABOUT) ? "IS_ABOUT" : type;
-    }
 
     /** Whether the first element of an array of nodes or links is in the top level of the file. */
     public static boolean isNodeLink(Path file) {

@@ -122,7 +122,7 @@ public final class Gateway {
                                 endpoint,
                                 local,
                                 call,
-                                context.anyCaller(call),
+                                context.anyCaller(endpoint, call),
                                 context.secret(call),
                                 hops));
     }

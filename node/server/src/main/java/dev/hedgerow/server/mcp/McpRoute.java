@@ -153,6 +153,9 @@ public final class McpRoute {
             }
             return challenge(call, e);
         }
+        rest.core()
+                .authorizer()
+                .checkMemoryOnly(principal, memory.isPresent(), "use the general tools");
         return answer(call, principal, memory);
     }
 
@@ -208,11 +211,15 @@ public final class McpRoute {
                     HedgerowException.of(
                             Failure.FORBIDDEN, "This tool needs the scope graphs:propose"));
         }
+        JsonRpc.JSONRPCRequest normal =
+                memory.isPresent()
+                        ? LenientArguments.normalized(request, own.tools().catalog())
+                        : request;
         return span(own.tools(), request)
                 .around(() ->
                         isCurrent(request)
-                                ? current(own.current(), call, context, request)
-                                : classic(own.classic(), context, text));
+                                ? current(own.current(), call, context, normal)
+                                : classic(own.classic(), context, normal));
     }
 
     /** Agents pass their trace in {@code _meta}, because other transports have no headers. */
@@ -285,11 +292,13 @@ public final class McpRoute {
         return Optional.empty();
     }
 
-    private Reply classic(ClassicServer server, McpTransportContext context, String text) {
+    private Reply classic(
+            ClassicServer server, McpTransportContext context, JsonRpc.JSONRPCRequest request) {
         try {
-            var message = McpSchema.deserializeJsonRpcMessage(json, text);
-            return message instanceof McpSchema.JSONRPCRequest request
-                    ? reply(200, server.answer(context, request))
+            var message =
+                    McpSchema.deserializeJsonRpcMessage(json, json.writeValueAsString(request));
+            return message instanceof McpSchema.JSONRPCRequest classic
+                    ? reply(200, server.answer(context, classic))
                     : error(null, ErrorCodes.INVALID_REQUEST, "The message is not a request");
         } catch (IOException _) {
             return error(null, ErrorCodes.PARSE_ERROR, "The body is not a message of JSON-RPC 2.0");

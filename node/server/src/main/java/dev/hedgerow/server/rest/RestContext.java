@@ -12,6 +12,7 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.RestrictedTokens;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.Quota;
@@ -141,11 +142,13 @@ public final class RestContext {
         bound.checkNames(call);
         Optional<Principal> principal = Optional.empty();
         if (endpoint.needsToken()) {
-            Principal caller = admitted(call, authenticated(call, route.admitsLimitedTokens()));
+            Principal caller = anyCaller(endpoint, call);
             Route.Right right = route.right().orElseThrow();
             if (right.level() != Privilege.RUN
                     && !(right.exemptsPersons() && caller.kind() == Principal.Kind.PERSON)) {
-                Permissions.checkUnlimited(caller);
+                if (!caller.credential().memoryOnly()) {
+                    Permissions.checkUnlimited(caller);
+                }
                 core().authorizer().check(caller, right.level(), right.action());
             }
             core().authorizer()
@@ -190,9 +193,16 @@ public final class RestContext {
         return admitted(call, authenticated(call, false));
     }
 
-    /** {@link #caller} that accepts a token which is limited to stored queries. */
-    public Principal anyCaller(HttpCall call) {
-        return admitted(call, authenticated(call, true));
+    /**
+     * {@link #caller} that accepts a token which is limited to stored queries, and one for a memory
+     * if the endpoint is on its list.
+     */
+    public Principal anyCaller(Endpoint<?, ?> endpoint, HttpCall call) {
+        Principal principal = admitted(call, authenticated(call, true));
+        core().authorizer()
+                .checkMemoryOnly(
+                        principal, RestrictedTokens.isOfMemory(endpoint), "call " + endpoint);
+        return principal;
     }
 
     private String name(Principal caller, String graph) {

@@ -1,0 +1,103 @@
+package dev.hedgerow.cli.agent;
+
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.Token;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.ManagedNode;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/**
+ * The options that say who an agent is, and how the node of its directory runs. {@code mcp} and
+ * {@code memory brief} start at the same time, so either can be the one that starts the node.
+ */
+final class AgentOptions {
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description =
+                    "With --open or a login: act under this name, without the right to administer")
+    Optional<String> name = Optional.empty();
+
+    @Option(
+            names = "--branches",
+            paramLabel = "PREFIX",
+            description =
+                    "With --as: write only to these branches, so that a merge becomes a review")
+    Optional<String> branches = Optional.empty();
+
+    @Option(
+            names = "--set",
+            paramLabel = "SETTING=VALUE",
+            description = "With --open: a setting of the node, or heap; can be repeated")
+    Map<String, String> given = new HashMap<>();
+
+    @Option(
+            names = "--embedding-model",
+            paramLabel = "NAME",
+            description = "With --open: a model to remember, or none to forget it")
+    Optional<String> model = Optional.empty();
+
+    /**
+     * The client of an agent.
+     *
+     * @param revoke ends the token that was created for it
+     */
+    record Connection(HedgerowClient client, Runnable revoke) {}
+
+    /** Checks the options, and starts or joins the node of {@code --open}. */
+    Optional<ManagedNode> managed(Session session) {
+        if (name.isEmpty() && branches.isPresent()) {
+            throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
+        }
+        var settings = new HashMap<>(given);
+        model.ifPresent(each -> settings.put("embedding-model", each));
+        Optional<ManagedNode> node = session.managed(settings);
+        if (node.isEmpty()
+                && (!settings.isEmpty() || (name.isPresent() && !session.isSignedIn()))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "--set and --embedding-model need --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
+        }
+        return node;
+    }
+
+    /**
+     * @param memory the graph to whose memory a new token is limited
+     */
+    Connection connect(Session session, Optional<String> memory) {
+        Optional<ManagedNode> managed = managed(session);
+        if (session.isSignedIn()) {
+            var tokens = new AgentTokens(session, name.orElse("mcp"), branches, memory);
+            return new Connection(session.node(tokens::current), tokens::revoke);
+        }
+        if (name.isEmpty()) {
+            return new Connection(session.node(), () -> {});
+        }
+        ManagedNode node = managed.orElseThrow();
+        HedgerowClient administrator = node.client(Optional.empty());
+        Token token =
+                administrator.call(
+                        AccessEndpoints.CREATE_TOKEN,
+                        Token.CreateToken.ofAgent(
+                                name.get(),
+                                branches.or(() -> memory.map(_ -> "agent/")),
+                                memory,
+                                Optional.empty()));
+        return new Connection(
+                node.client(token.token()),
+                () -> {
+                    if (node.isRunning()) {
+                        var _ =
+                                administrator.call(
+                                        AccessEndpoints.REVOKE_TOKEN,
+                                        new AccessEndpoints.OfToken(token.id()));
+                    }
+                });
+    }
+}
