@@ -429,7 +429,107 @@ class Token:
     branches: str | None = None
     #: The stored queries to which the token is limited. Absent: it is not limited.
     queries: tuple[str, ...] | None = None
+    #: Whether it can only use its graph as a memory. Absent: it is not limited.
+    memory_only: bool = False
     expires_at: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Fact:
+    """A fact with the time and the actor of the commit that wrote its text."""
+
+    id: str
+    #: Its first 2,000 characters
+    text: str
+    at: datetime | None = None
+    #: Absent if that is the caller
+    author: str | None = None
+    scope: str | None = None
+    when: str | None = None
+    pinned: bool = False
+    #: Up to five texts that it has replaced, the latest first
+    earlier: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class MemoryLink:
+    """A relationship between two entities, by their names."""
+
+    source: str = field(metadata={"json": "from"})
+    type: str
+    target: str = field(metadata={"json": "to"})
+
+
+@dataclass(frozen=True, slots=True)
+class MemoryNotice:
+    """A decision of a reviewer. Exactly one response has it, and a proposal without a message has
+    none.
+    """
+
+    kind: Literal["left-out", "rejected", "returned"]
+    review: str
+    actor: str
+    reason: str
+    #: That have left the caller's branch or returned to it
+    rows: int
+    #: The first of them as they were proposed, a line each
+    changes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class MemoryProposal:
+    """The review of a standing branch."""
+
+    #: Absent if there is nothing to merge
+    review: str | None = None
+    #: ``merged`` if a rule has accepted it
+    state: Literal["open", "returned", "merged", "closed"] | None = None
+    notices: tuple[MemoryNotice, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class MemoryWrite:
+    """The result of remembering or forgetting. A request that is repeated with its idempotency key
+    gets the same ``ids``, but reports nothing as known or deleted.
+    """
+
+    #: Of the given facts, in their order
+    ids: tuple[str, ...]
+    #: Those of these ids whose text was there before
+    known: tuple[str, ...]
+    #: Up to three other facts that may repeat or contradict a new text
+    similar: tuple[Fact, ...]
+    #: The forgotten ones, with their other spellings and those joined to them
+    entities: tuple[str, ...]
+    #: Those that stay although their names resemble a forgotten one
+    similar_entities: tuple[str, ...]
+    #: The element ids of the deleted nodes, at most 100, the entities first; an erasure takes them
+    deleted: tuple[str, ...]
+    #: The number of all deleted facts
+    deleted_facts: int
+    notices: tuple[MemoryNotice, ...]
+    warnings: tuple[str, ...]
+    #: If the request has opened a review
+    proposal: MemoryProposal | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Recalled:
+    """Facts, the best first."""
+
+    facts: tuple[Fact, ...]
+    #: How many others match. With a query, that is a lower bound.
+    more_facts: int
+    #: The entities that the names in the request have matched
+    about: tuple[str, ...]
+    #: Those of the facts; without arguments, those with the most facts and links
+    entities: tuple[str, ...]
+    #: Of these entities, and those that match the query, the best first
+    links: tuple[MemoryLink, ...]
+    #: A lower bound of the number of others
+    more_links: int
+    notices: tuple[MemoryNotice, ...]
+    warnings: tuple[str, ...]
 
 
 @dataclass(frozen=True, slots=True)

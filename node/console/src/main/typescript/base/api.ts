@@ -710,6 +710,8 @@ export interface CreateToken {
     validSeconds?: number;
     /** Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the present grants of its owner, and never approves. */
     ownerless?: boolean;
+    /** The name or id of a graph. The token can then call only the endpoints and the tools of this memory, and has the right `write` by default. It takes no `graphs` or `queries`. */
+    memory?: string;
 }
 
 /** A request to create a user. */
@@ -2675,6 +2677,7 @@ export interface Self {
     graphs?: string[];
     branches?: string;
     queries?: string[];
+    memoryOnly?: boolean;
     /** Who has signed in, or owns the token */
     user?: string;
     /** Of that user */
@@ -2965,6 +2968,8 @@ export interface Token {
     branches?: string;
     /** The stored queries to which the token is limited. Absent: it is not limited. */
     queries?: string[];
+    /** Whether it can only use its graph as a memory. Absent: it is not limited. */
+    memoryOnly?: boolean;
     issuer: string;
     createdAt: string;
     expiresAt?: string;

@@ -2966,6 +2966,7 @@ components:
         queries: {type: array, items: {type: string}, maxItems: 1000, description: "Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`."}
         validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires. The token of a user needs it."}
         ownerless: {type: boolean, description: "Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the present grants of its owner, and never approves."}
+        memory: {type: string, description: "The name or id of a graph. The token can then call only the endpoints and the tools of this memory, and has the right `write` by default. It takes no `graphs` or `queries`."}
       additionalProperties: false
     CreateUser:
       description: "A request to create a user."
@@ -4662,6 +4663,7 @@ components:
         graphs: {type: array, items: {type: string}}
         branches: {type: string}
         queries: {type: array, items: {type: string}}
+        memoryOnly: {type: boolean}
         user: {type: string, description: "Who has signed in, or owns the token"}
         grants: {type: array, items: {$ref: "#/components/schemas/Grant"}, description: "Of that user"}
     Session:
@@ -4937,6 +4939,7 @@ components:
         graphs: {type: array, items: {type: string}, description: "The graphs that the token sees, as far as they exist. Absent: all graphs."}
         branches: {type: string}
         queries: {type: array, items: {type: string}, description: "The stored queries to which the token is limited. Absent: it is not limited."}
+        memoryOnly: {type: boolean, description: "Whether it can only use its graph as a memory. Absent: it is not limited."}
         issuer: {type: string}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}
