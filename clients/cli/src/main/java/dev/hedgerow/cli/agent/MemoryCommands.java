@@ -122,7 +122,7 @@ public final class MemoryCommands {
         }
         if (brief.waitingFacts() > 0 || brief.openReviews() > 0) {
             text.append(
-                    "\nWaiting for a person: %s of yours, and %s in all."
+                    "\nWaiting for a person, in all projects: %s of yours, and %s."
                             .formatted(
                                     TextFormat.plural(brief.waitingFacts(), "fact"),
                                     TextFormat.plural(brief.openReviews(), "open review")));

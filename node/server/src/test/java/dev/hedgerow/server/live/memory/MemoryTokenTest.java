@@ -142,6 +142,20 @@ final class MemoryTokenTest {
     }
 
     @Test
+    void briefNeedsNoIndexesAndARuleMergesItsProposal() {
+        LiveMemory memory = memory("ruled", true);
+        Agent robin = agent(memory, "robin");
+        ok(control.ask(robin.token(), "GET", "/v1/graphs/ruled/memory/brief", null));
+        ok(memory.person("PUT", "/memory", Map.of()));
+        ok(memory.person("PUT", "/rules", Map.of("merges", Map.of("main", Map.of("rows", 20)))));
+
+        robin.remember("Anna keeps bees.", "Anna");
+        robin.propose();
+
+        assertThat(memory.main()).containsExactly("Anna keeps bees.");
+    }
+
+    @Test
     void unprotectedMainIsWrittenUnlessTheTokenHasBranchesOrOnlyReads() {
         LiveMemory memory = memory("plain", false);
         agent(memory, "robin").remember("Anna keeps bees.");
