@@ -70,7 +70,7 @@ class FullDiskTest {
     @Test
     void memoryRefusesNewFactsAndRecallsTheOldOnes() {
         var _ = node.client(Duration.ZERO).graphs().create("memory");
-        McpMessages tools = node.client(Duration.ZERO).memoryTools("memory");
+        McpMessages tools = node.client(Duration.ZERO).memoryTools("memory", Optional.empty());
         assertThat(tools.call("remember", fact("Anna likes tea.")).has("ids")).isTrue();
         disk.fill();
 

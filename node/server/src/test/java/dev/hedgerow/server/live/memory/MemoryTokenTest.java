@@ -147,7 +147,7 @@ final class MemoryTokenTest {
         Agent robin = agent(memory, "robin");
         ok(control.ask(robin.token(), "GET", "/v1/graphs/ruled/memory/brief", null));
         ok(memory.person("PUT", "/memory", Map.of()));
-        ok(memory.person("PUT", "/rules", Map.of("merges", Map.of("main", Map.of("rows", 20)))));
+        ok(memory.person("POST", "/rules", Map.of("merges", Map.of("main", Map.of("rows", 20)))));
 
         robin.remember("Anna keeps bees.", "Anna");
         robin.propose();
