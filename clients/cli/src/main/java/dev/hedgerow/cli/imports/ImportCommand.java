@@ -111,12 +111,8 @@ public final class ImportCommand {
         hasOptions |=
                 sync || missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
-            return copy(
-                    graphAddress,
-                    files,
-                    database,
-                    exists(graphAddress),
-                    hasOptions || fileOptions.isGiven() || scopes.isGiven());
+            hasOptions |= fileOptions.isGiven() || scopes.isGiven();
+            return copy(graphAddress, files, database, exists(graphAddress), hasOptions);
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
@@ -125,17 +121,28 @@ public final class ImportCommand {
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
-            if (MemoryImport.takes(inputs, scopes)) {
-                return new MemoryImport(of.apply(inputs), scopes.scope(session))
-                        .run(hasOptions || fileOptions.isGiven());
-            }
-            boolean exists = exists(graphAddress);
-            Optional<GraphFormat> format = fileOptions.format(inputs);
-            var separator = Optional.ofNullable(fileOptions.separator);
-            return format.isPresent()
-                    ? graph(of.apply(inputs), format.get(), exists, hasOptions, separator)
-                    : tables(of.apply(fileOptions.apply(inputs)), exists);
+            return files(of, inputs, scopes, fileOptions, hasOptions);
         }
+    }
+
+    private int files(
+            Function<List<InputFile>, ImportContext> of,
+            List<InputFile> inputs,
+            ScopeOptions scopes,
+            FileOptions fileOptions,
+            boolean hasOptions)
+            throws IOException {
+        ImportContext context = of.apply(inputs);
+        if (MemoryImport.takes(inputs, scopes)) {
+            return new MemoryImport(context, scopes.scope(session))
+                    .run(hasOptions || fileOptions.isGiven());
+        }
+        boolean exists = exists(context.address());
+        Optional<GraphFormat> format = fileOptions.format(inputs);
+        var separator = Optional.ofNullable(fileOptions.separator);
+        return format.isPresent()
+                ? graph(context, format.get(), exists, hasOptions, separator)
+                : tables(of.apply(fileOptions.apply(inputs)), exists);
     }
 
     private static int tables(ImportContext context, boolean exists) throws IOException {
