@@ -39,9 +39,11 @@ record MemoryReviewer(HedgerowClient client) {
                                 agent,
                                 Optional.of("write"),
                                 Optional.empty(),
-                                Optional.of("agent/"),
                                 Optional.empty(),
-                                Optional.empty()))
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.of(GRAPH)))
                 .token()
                 .orElseThrow();
     }
