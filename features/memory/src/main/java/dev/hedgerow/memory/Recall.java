@@ -125,6 +125,7 @@ record Recall(MemoryView view) {
 
     private Page newest(List<String> about, Optional<Period> when, int limit) {
         var timeline = new Timeline(view, about);
+        long count = timeline.count();
         List<StoredFact> leading =
                 when.map(List::of)
                         .map(periods ->
@@ -137,9 +138,9 @@ record Recall(MemoryView view) {
         return Page.of(
                 Stream.concat(
                         timeline.newestFirst(leading).stream(),
-                        timeline.newest(pinned + limit).stream()),
+                        timeline.newest(pinned + limit, count).stream()),
                 pinned + limit,
-                timeline.count());
+                count);
     }
 
     private List<StoredFact> ranked(

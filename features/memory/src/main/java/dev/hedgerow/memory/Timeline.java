@@ -20,8 +20,16 @@ import java.util.UUID;
  * @param about if there are any, only facts about these entities count
  */
 record Timeline(MemoryView view, List<String> about) {
-    /** The changes at the end of the log among which replaced and imported facts are found. */
+    /** The changes at the end of the log. If they have enough facts, no scan is needed. */
     private static final int LOGGED = 1_000;
+
+    private static final String LOGGED_FACTS =
+            """
+            UNWIND $keys AS key MATCH (f:Fact) WHERE elementId(f) = key AND %s
+              AND ($about = [] OR EXISTS { (f)-[:ABOUT]->(e:Entity) WHERE e.name IN $about })
+            RETURN key\
+            """
+                    .formatted(StoredFact.IS_VISIBLE);
 
     private static final String LAST_CREATED =
             "WITH f, elementId(f) AS id ORDER BY CASE substring(id, 14, 1) WHEN '7' THEN id ELSE '' END DESC LIMIT $limit";
@@ -49,32 +57,35 @@ record Timeline(MemoryView view, List<String> about) {
         return (Long) view.column(all() + "RETURN count(f)", Map.of("about", about)).getFirst();
     }
 
-    /** So many facts or more, if they exist, the newest first. */
-    List<StoredFact> newest(int limit) {
+    /**
+     * So many facts or more, if they exist, the newest first.
+     *
+     * @param count of all facts
+     */
+    List<StoredFact> newest(int limit, long count) {
         // Copies of a text are shown once.
         int depth = 2 * limit;
-        var facts =
-                new LinkedHashSet<>(
-                        view.facts(
-                                all() + LAST_CREATED,
-                                Map.of("about", about, "limit", (long) depth)));
-        if (facts.size() == depth) {
-            List<String> keys =
-                    view.memory().graph().lastWritten(view.at(), LOGGED).stream()
-                            .filter(node -> node.type().equals(OpenRow.NODE))
-                            .map(node -> node.key().getFirst().toString())
-                            .toList();
-            facts.addAll(
-                    view.facts(
-                            """
-                            UNWIND $keys AS key MATCH (f:Fact) WHERE elementId(f) = key AND %s
-                              AND ($about = [] OR EXISTS { (f)-[:ABOUT]->(e:Entity) WHERE e.name IN $about })
-                            WITH f LIMIT $limit\
-                            """
-                                    .formatted(StoredFact.IS_VISIBLE),
-                            Map.of("keys", keys, "about", about, "limit", (long) depth)));
-        }
+        List<String> logged = count > depth ? logged() : List.of();
+        // A merge also brings old facts, so the order of the log is not enough.
+        var facts = new LinkedHashSet<>(view.withKeys(logged.stream().limit(depth).toList()));
+        facts.addAll(
+                view.facts(
+                        (logged.size() < depth
+                                        ? all()
+                                        : "UNWIND $keys AS key MATCH (f:Fact) WHERE elementId(f) = key\n")
+                                + LAST_CREATED,
+                        Map.of("keys", logged, "about", about, "limit", (long) depth)));
         return newestFirst(facts);
+    }
+
+    /** The element ids of the facts that the last commits have written. */
+    private List<String> logged() {
+        List<String> keys =
+                view.memory().graph().lastWritten(view.at(), LOGGED).stream()
+                        .filter(node -> node.type().equals(OpenRow.NODE))
+                        .map(node -> node.key().getFirst().toString())
+                        .toList();
+        return StoredFact.strings(view.column(LOGGED_FACTS, Map.of("keys", keys, "about", about)));
     }
 
     List<StoredFact> newestFirst(Collection<StoredFact> facts) {

@@ -557,7 +557,7 @@ public final class Graph {
 
     /**
      * The nodes that the last commits of a view have inserted or updated, those of the newest
-     * commit first. It reads at most {@code limit} commits and changes.
+     * commit first. It lists as many whole commits as have {@code limit} changes together.
      */
     public List<EntityKey.NodeKey> lastWritten(ViewAddress address, int limit) {
         return history.lastWritten(address, limit);

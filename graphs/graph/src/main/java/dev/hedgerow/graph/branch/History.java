@@ -99,11 +99,13 @@ public final class History {
         try (var open = BranchSnapshot.open(graphContext, address)) {
             var changes = new ArrayList<ChangedKey>();
             for (Logged each : entries(open, Optional.empty(), limit)) {
+                int before = changes.size();
                 if (!CommitCodec.changed(
                         open.layers().top().reader(),
                         each.space(),
                         each.entry(),
-                        change -> changes.add(change) && changes.size() < limit)) {
+                        change -> changes.add(change) && changes.size() <= limit)) {
+                    changes.subList(before, changes.size()).clear();
                     break;
                 }
             }
