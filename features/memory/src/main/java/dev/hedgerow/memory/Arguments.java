@@ -3,6 +3,7 @@ package dev.hedgerow.memory;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory.Link;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.schema.OpenValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,7 +29,7 @@ final class Arguments {
     }
 
     static String text(String what, String given) {
-        String text = given.strip();
+        String text = storable(what, given.strip());
         if (text.isEmpty()) {
             throw Call.invalid("A %s is empty: write a sentence, or leave it out".formatted(what));
         }
@@ -40,13 +41,22 @@ final class Arguments {
         return text;
     }
 
+    private static String storable(String what, String text) {
+        try {
+            return (String) OpenValues.stored(text);
+        } catch (IllegalArgumentException e) {
+            throw Call.invalid(
+                    "A %s cannot be %s: send valid Unicode".formatted(what, e.getMessage()));
+        }
+    }
+
     /** Real clients send an empty string for an argument that they do not use. */
     static Optional<String> optional(Optional<String> given) {
         return given.map(String::strip).filter(text -> !text.isEmpty());
     }
 
     static Optional<String> scope(Optional<String> given) {
-        Optional<String> scope = optional(given);
+        Optional<String> scope = optional(given).map(name -> storable("scope", name));
         if (scope.filter(name -> name.length() > NAME_MAX).isPresent()) {
             throw Call.invalid(
                     "A scope has at most %d characters: give the project a shorter name"
@@ -77,7 +87,7 @@ final class Arguments {
     }
 
     private static String name(String given) {
-        String name = given.strip();
+        String name = storable("name", given.strip());
         if (name.isEmpty() || name.length() > NAME_MAX) {
             throw Call.invalid(
                     "The name of an entity or the type of a link has 1 to %d characters, not %,d"
@@ -92,6 +102,12 @@ final class Arguments {
                 .map(link -> {
                     String type =
                             name(link.type()).replaceAll("\\s+", "_").toUpperCase(Locale.ROOT);
+                    OpenValues.problemOfName(type)
+                            .ifPresent(problem -> {
+                                throw Call.invalid(
+                                        "That is no type of a link, because %s: use a few words"
+                                                .formatted(problem));
+                            });
                     if (type.equals(MemorySchema.ABOUT)) {
                         throw Call.invalid(
                                 "ABOUT connects facts with entities: give the link another type");

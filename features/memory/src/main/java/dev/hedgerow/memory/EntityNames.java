@@ -18,6 +18,8 @@ record EntityNames(MemoryView view) {
     /** Of one search, and of the names that one request reaches. */
     private static final int NAMES_MAX = 100;
 
+    private static final int BEST_MAX = 5;
+
     private static final String CANDIDATES =
             """
             UNWIND $texts AS text
@@ -33,7 +35,7 @@ record EntityNames(MemoryView view) {
             """
             UNWIND $names AS name
             MATCH (:Entity {name: name})-[:SAME_AS]-(e:Entity)
-            WHERE e.name IS :: STRING NOT NULL AND size(e.name) <= %d
+            WHERE e.name IS :: STRING NOT NULL AND size(e.name) <= %d AND NOT e.name IN $known
             RETURN DISTINCT e.name LIMIT $limit\
             """
                     .formatted(Arguments.NAME_MAX);
@@ -80,14 +82,27 @@ record EntityNames(MemoryView view) {
         return found;
     }
 
-    /** Some stored names, and then all others of their entities. */
+    /** Whether {@link #withJoined} may have left names out. */
+    static boolean isCut(Collection<String> stored, List<String> joined) {
+        return joined.size() >= stored.stream().distinct().count() + NAMES_MAX;
+    }
+
+    /** Some stored names, and then the others of their entities. */
     List<String> withJoined(Collection<String> stored) {
         var all = new LinkedHashSet<>(stored);
         for (List<String> next = List.copyOf(all);
-                !next.isEmpty() && all.size() < stored.size() + NAMES_MAX; ) {
+                !next.isEmpty() && !isCut(stored, List.copyOf(all)); ) {
             List<String> joined =
                     StoredFact.strings(
-                            view.column(JOINED, Map.of("names", next, "limit", (long) NAMES_MAX)));
+                            view.column(
+                                    JOINED,
+                                    Map.of(
+                                            "names",
+                                            next,
+                                            "known",
+                                            List.copyOf(all),
+                                            "limit",
+                                            (long) NAMES_MAX)));
             next =
                     spellings(joined.stream().filter(name -> !all.contains(name)).toList())
                             .values()
@@ -117,14 +132,19 @@ record EntityNames(MemoryView view) {
                     name,
                     hasWords(question.text(), name) ? 1 : question.share(MemorySchema.terms(name)));
         }
-        withJoined(whole(shares)).forEach(name -> shares.put(name, 1.0));
+        for (String name : best(shares)) {
+            double share = shares.getOrDefault(name, 0.0);
+            withJoined(List.of(name)).forEach(each -> shares.merge(each, share, Math::max));
+        }
         return shares;
     }
 
-    /** The names that a question has completely. */
-    static List<String> whole(Map<String, Double> shares) {
+    /** The few names of which a question has the most. */
+    static List<String> best(Map<String, Double> shares) {
         return shares.entrySet().stream()
-                .filter(each -> each.getValue() == 1)
+                .filter(each -> each.getValue() > 0)
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(BEST_MAX)
                 .map(Map.Entry::getKey)
                 .toList();
     }

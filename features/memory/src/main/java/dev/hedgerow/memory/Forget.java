@@ -3,11 +3,14 @@ package dev.hedgerow.memory;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.Memory.Link;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Deletes facts with their copies, links, and entities with the facts about them. */
@@ -80,8 +83,13 @@ final class Forget extends MemoryWrite {
                         .filter(name -> List.of().equals(spellings.get(name)))
                         .map("'%s'"::formatted)
                         .toList());
-        List<String> stored =
-                names.withJoined(spellings.values().stream().flatMap(List::stream).toList());
+        List<String> named = spellings.values().stream().flatMap(List::stream).toList();
+        List<String> stored = names.withJoined(named);
+        if (EntityNames.isCut(named, stored)) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "SAME_AS joins too many other names to these entities; nothing was changed. Forget fewer at a time, or some of these links first");
+        }
         List<String> similar =
                 names.resembling(entities).values().stream()
                         .flatMap(List::stream)
@@ -110,22 +118,30 @@ final class Forget extends MemoryWrite {
                                 true));
     }
 
-    /** The links between all spellings of their ends. */
+    /**
+     * The links between all names of their ends. {@code SAME_AS} itself needs the names that it
+     * joins.
+     */
     private List<Object> storedLinks(Attempt attempt) {
+        var names = new EntityNames(attempt.view());
         Map<String, List<String>> spellings =
-                new EntityNames(attempt.view())
-                        .spellings(
-                                links.stream()
-                                        .flatMap(link -> Stream.of(link.from(), link.to()))
-                                        .toList());
+                names.spellings(
+                        links.stream().flatMap(link -> Stream.of(link.from(), link.to())).toList());
         var stored = new ArrayList<Object>();
         var unknown = new ArrayList<String>();
         for (Link link : links) {
+            Function<String, List<String>> all =
+                    name -> {
+                        List<String> own = spellings.getOrDefault(name, List.of());
+                        return link.type().equals(MemorySchema.SAME_AS)
+                                ? own
+                                : names.withJoined(own);
+                    };
+            List<String> targets = all.apply(link.to());
             List<List<String>> possible =
-                    spellings.getOrDefault(link.from(), List.of()).stream()
+                    all.apply(link.from()).stream()
                             .flatMap(from ->
-                                    spellings.getOrDefault(link.to(), List.of()).stream()
-                                            .map(to -> List.of(from, link.type(), to)))
+                                    targets.stream().map(to -> List.of(from, link.type(), to)))
                             .toList();
             if (!stored.addAll(attempt.view().column(EXISTING_LINKS, Map.of("links", possible)))) {
                 unknown.add("'%s %s %s'".formatted(link.from(), link.type(), link.to()));

@@ -281,11 +281,14 @@ final class PendingEntry {
         replaced.addAll(deleted.replaced);
         notes.addAll(deleted.notes);
         Optional<String> scope = deleted.property(MemorySchema.SCOPE);
-        if (!scope.equals(property(MemorySchema.SCOPE))) {
+        Optional<String> when = deleted.property(MemorySchema.WHEN);
+        if (!scope.equals(property(MemorySchema.SCOPE))
+                || (when.isPresent() && !when.equals(property(MemorySchema.WHEN)))) {
             notes.add(
-                    "%s is deleted in %s."
+                    "%s%s is deleted in %s."
                             .formatted(
                                     ValueTexts.of(deleted.replaced.iterator().next()),
+                                    when.map(time -> " of " + ValueTexts.of(time)).orElse(""),
                                     scope.map(name -> "the scope " + ValueTexts.of(name))
                                             .orElse("all scopes")));
         }
@@ -366,18 +369,9 @@ final class PendingEntry {
             notes.add(
                     "It brings former texts that the target does not have: "
                             + property(MemorySchema.EARLIER).orElseThrow());
-            added.addAll(earlier(after));
         }
-
-        added.stream()
-                .flatMap(each -> Secrets.find(each).stream())
-                .findFirst()
-                .ifPresent(what -> warnings.add("It looks like %s.".formatted(what)));
         String line = line(LINE_TEXT_MAX);
-        if (text.filter(added::contains).isPresent()
-                && refused.containsAll(refusedTexts(List.of(line)))) {
-            warnings.add("An earlier review has left it out or rejected it.");
-        }
+        mark(refused.containsAll(refusedTexts(List.of(line))));
         boolean isPinned =
                 after.or(() -> before)
                         .filter(state ->
@@ -419,6 +413,21 @@ final class PendingEntry {
                 terminalText(view),
                 objection(view, isForeign),
                 kind.equals(FACT) && after.filter(state -> state.labels().size() == 1).isPresent());
+    }
+
+    private void mark(boolean wasRefused) {
+        Stream.of(
+                        added.stream(),
+                        notes.stream(),
+                        property(MemorySchema.SCOPE).stream(),
+                        property(MemorySchema.WHEN).stream())
+                .flatMap(texts -> texts.filter(_ -> after.isPresent()))
+                .flatMap(each -> Secrets.find(each).stream())
+                .findFirst()
+                .ifPresent(what -> warnings.add("It looks like %s.".formatted(what)));
+        if (wasRefused && text.filter(added::contains).isPresent()) {
+            warnings.add("An earlier review has left it out or rejected it.");
+        }
     }
 
     private String terminalText(ChangeView.Entry view) {

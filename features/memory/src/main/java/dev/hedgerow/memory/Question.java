@@ -26,7 +26,6 @@ record Question(String text, String words, Set<String> terms) {
     private static final int TERMS_MAX = 256;
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}\\p{M}\\p{So}]{1,64}+");
-    private static final Pattern SENTENCE_START = Pattern.compile("(?:^|[.!?:])[^\\p{L}\\p{N}]*+$");
 
     private static final Set<String> STOP_WORDS =
             Set.of(
@@ -76,7 +75,17 @@ record Question(String text, String words, Set<String> terms) {
         return STOP_WORDS.contains(word.group().toLowerCase(Locale.ROOT))
                 && (word.group().length() == 1
                         || Character.isLowerCase(word.group().charAt(0))
-                        || SENTENCE_START.matcher(text).region(0, word.start()).find());
+                        || beginsSentence(text, word.start()));
+    }
+
+    private static boolean beginsSentence(String text, int at) {
+        int before = at - 1;
+        while (before >= 0
+                && !Character.isLetterOrDigit(text.charAt(before))
+                && ".!?:".indexOf(text.charAt(before)) < 0) {
+            before--;
+        }
+        return before < 0 || !Character.isLetterOrDigit(text.charAt(before));
     }
 
     /** The share of some terms that it has, from 0 to 1. */

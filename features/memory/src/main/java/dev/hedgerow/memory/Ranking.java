@@ -89,9 +89,9 @@ final class Ranking {
      * @param named see {@link EntityNames#namedBy}
      */
     void addEntitiesAndTimes(Map<String, Double> named, List<Period> periods) {
-        List<String> whole = EntityNames.whole(named);
-        if (about.isEmpty() && !whole.isEmpty() && facts.size() < DEPTH) {
-            view.facts(ABOUT_NAMED, Map.of("names", whole, "limit", (long) DEPTH))
+        List<String> names = about.isEmpty() ? EntityNames.best(named) : about;
+        if (!names.isEmpty() && facts.size() < DEPTH) {
+            view.facts(ABOUT_NAMED, Map.of("names", names, "limit", (long) DEPTH))
                     .forEach(fact -> add(fact, 0));
         }
         if (!periods.isEmpty()) {

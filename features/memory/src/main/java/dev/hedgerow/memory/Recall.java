@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 /** Answers a request for facts from one state of a memory. */
 record Recall(MemoryView view) {
     private static final int FACTS = 10;
+    private static final int FEW = 3;
     private static final int BRIEF_FACTS = 20;
     private static final int ENTITIES_MAX = 20;
     private static final int LINKS_MAX = 30;
@@ -75,9 +76,12 @@ record Recall(MemoryView view) {
         List<String> asked = Arguments.names("about", request.about(), Arguments.NAMES_MAX);
         var names = new EntityNames(view);
         Map<String, List<String>> matches = names.resembling(asked);
-        List<String> about =
-                names.withJoined(matches.values().stream().flatMap(List::stream).toList());
+        List<String> matched = matches.values().stream().flatMap(List::stream).toList();
+        List<String> about = names.withJoined(matched);
         var warnings = new ArrayList<String>();
+        if (EntityNames.isCut(matched, about)) {
+            warnings.add("SAME_AS joins more names to these entities than were included.");
+        }
         if (about.isEmpty() && !asked.isEmpty()) {
             warnings.add("No entity has such a name, so all facts were searched for it.");
             query = Optional.of(String.join(" ", asked) + query.map(" "::concat).orElse(""));
@@ -100,13 +104,11 @@ record Recall(MemoryView view) {
                         ? StoredFact.strings(view.column(MAIN_ENTITIES, Map.of()))
                         : page.entities();
         List<String> linked =
-                Stream.of(about, EntityNames.whole(named), entities)
+                Stream.of(about, EntityNames.best(named), entities)
                         .flatMap(List::stream)
                         .distinct()
                         .toList();
-        List<Link> links =
-                new LinkSearch(view, question)
-                        .find(linked.isEmpty() ? List.copyOf(named.keySet()) : linked);
+        List<Link> links = new LinkSearch(view, question).find(linked);
         warnings.addAll(view.staleness());
         return new Memory.Recalled(
                 view.shown(page.facts()),
@@ -166,9 +168,9 @@ record Recall(MemoryView view) {
                         .map(List::of)
                         .orElseGet(() -> question.periods(today)));
         List<StoredFact> best = ranking.best();
-        if (best.isEmpty() && meaning.isEmpty()) {
+        if (best.size() < FEW && meaning.isEmpty() && about.isEmpty()) {
             warnings.add(
-                    "Only words were compared, not meaning. Try other words, 'about', or no arguments.");
+                    "Only words were compared, not meaning. If the fact is missing, try other words, 'about', or no arguments.");
         }
         return best;
     }

@@ -149,17 +149,18 @@ final class Remember extends MemoryWrite {
         List<String> ids =
                 given.stream()
                         .map(fact ->
-                                fact.replaces().stream()
-                                        .findFirst()
-                                        .or(() ->
-                                                attempt.neighbours(fact.text()).stream()
-                                                        .filter(each ->
-                                                                isKnownAs(
-                                                                        fact,
-                                                                        attempt.view(),
-                                                                        new FactDraft(each)))
-                                                        .map(StoredFact::id)
-                                                        .min(Comparator.naturalOrder()))
+                                attempt.neighbours(fact.text()).stream()
+                                        .filter(each ->
+                                                fact.replaces().contains(each.id())
+                                                        || isKnownAs(
+                                                                fact,
+                                                                attempt.view(),
+                                                                new FactDraft(each)))
+                                        .map(StoredFact::id)
+                                        .min(
+                                                Comparator.comparing((Long id) ->
+                                                                !fact.replaces().contains(id))
+                                                        .thenComparing(id -> id))
                                         .map(Arguments::id)
                                         .orElse(""))
                         .toList();
@@ -196,7 +197,7 @@ final class Remember extends MemoryWrite {
         FactDraft replace(Given fact) {
             List<StoredFact> named = attempt.withIds(fact.replaces());
             // A copy that another fact of the request replaces is left to that one.
-            List<StoredFact> all =
+            List<StoredFact> found =
                     named.stream()
                             .flatMap(each -> attempt.withCopies(each).stream())
                             .distinct()
@@ -208,6 +209,7 @@ final class Remember extends MemoryWrite {
                                                                     other.replaces()
                                                                             .contains(each.id()))))
                             .toList();
+            List<StoredFact> all = survivorFirst(fact, found);
             all.forEach(each -> read.put(each.key(), each));
             all.stream().skip(1).forEach(each -> deleted.add(each.key()));
             var draft = new FactDraft(all.getFirst());
@@ -219,9 +221,33 @@ final class Remember extends MemoryWrite {
             if (fact.isEverywhere()) {
                 draft.leaveScope();
             }
+            for (StoredFact copy : all.stream().skip(1).toList()) {
+                if (copy.statement().equals(all.getFirst().statement())) {
+                    var _ = draft.gain(copy.about(), Optional.empty(), Optional.empty());
+                }
+            }
             drafts.add(draft);
             noteSimilar(fact, attempt.neighbours(fact.text()));
             return draft.gain(fact.about(), fact.when(), fact.pinned());
+        }
+
+        /**
+         * A fact that keeps its text conflicts with nothing. So all agents keep the same one of its
+         * copies, or their merges would delete each of them.
+         */
+        private static List<StoredFact> survivorFirst(Given fact, List<StoredFact> all) {
+            StoredFact first = all.getFirst();
+            Stream<StoredFact> survivor =
+                    all.stream()
+                            .filter(each ->
+                                    each.scope().equals(first.scope())
+                                            && each.statement().equals(first.statement()))
+                            .filter(each ->
+                                    StoredFact.normalized(each.text())
+                                            .equals(StoredFact.normalized(fact.text())))
+                            .min(Comparator.comparing(StoredFact::key))
+                            .stream();
+            return Stream.concat(survivor, all.stream()).distinct().toList();
         }
 
         FactDraft add(Given fact) {

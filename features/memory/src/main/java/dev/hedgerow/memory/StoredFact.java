@@ -2,8 +2,9 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.search.Folding;
+import java.text.Normalizer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -66,10 +67,20 @@ record StoredFact(
                 : List.of();
     }
 
-    /** Equal for two texts that differ only in case, spaces and a final full stop. */
+    /**
+     * Equal for two texts that differ only in case, spaces and a final full stop. NFKC would make
+     * 106 of 10⁶.
+     */
     static String normalized(String text) {
         return FULL_STOP
-                .matcher(SPACES.matcher(Folding.caseless(text)).replaceAll(" ").strip())
+                .matcher(
+                        SPACES.matcher(
+                                        Normalizer.normalize(
+                                                text.toUpperCase(Locale.ROOT)
+                                                        .toLowerCase(Locale.ROOT),
+                                                Normalizer.Form.NFC))
+                                .replaceAll(" ")
+                                .strip())
                 .replaceFirst("");
     }
 

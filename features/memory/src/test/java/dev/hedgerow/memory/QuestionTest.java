@@ -3,6 +3,8 @@ package dev.hedgerow.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +43,15 @@ final class QuestionTest {
                                         .map(Period::text)
                                         .toList()))
                 .isEqualTo(periods);
+    }
+
+    @Test
+    @Timeout(10)
+    void punctuationTakesLinearTime() {
+        String text = ".".repeat(1_000) + "a b" + " It".repeat(325);
+        for (int i = 0; i < 100; i++) {
+            assertThat(Question.of(text).words()).isEqualTo("b It");
+        }
     }
 
     @ParameterizedTest

@@ -84,6 +84,7 @@ final class AllowedChanges {
                 interpreter
                         .map(each -> each.apply(List.copyOf(kept.values())))
                         .orElse(Interpretation.NONE);
+        Set<EntityKey> interpreted = meaning.rows();
         var attached = new HashSet<EntityKey>();
         for (ChangeInterpreter.Entry entry : meaning.entries()) {
             require(entry.objection().isEmpty(), "%s", entry.objection().orElse(""));
@@ -92,9 +93,10 @@ final class AllowedChanges {
         kept.values().forEach(row -> changes.add(row.change()));
         changes.links.stream()
                 .filter(link -> !attached.contains(link.key()))
-                .forEach(changes::requireAmongNewNodes);
+                .forEach(link ->
+                        changes.requireAmongNewNodes(link, interpreted.contains(link.key())));
         return new Amount(
-                rows - meaning.rows().size() + meaning.entries().size(), changes.deleted.size());
+                rows - interpreted.size() + meaning.entries().size(), changes.deleted.size());
     }
 
     private void add(Change change) {
@@ -160,7 +162,11 @@ final class AllowedChanges {
         }
     }
 
-    private void requireAmongNewNodes(Link link) {
+    private void requireAmongNewNodes(Link link, boolean isInterpreted) {
+        require(
+                !isInterpreted,
+                "It adds a link %s, which the rule does not allow (--attach)",
+                ValueTexts.escaped(link.type()));
         require(
                 created.contains(link.source()) && created.contains(link.target()),
                 "It attaches %s to an existing node, which the rule does not allow (--attach)",

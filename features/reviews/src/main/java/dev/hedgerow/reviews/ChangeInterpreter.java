@@ -57,7 +57,8 @@ public interface ChangeInterpreter {
      * @param line a short form, for the record of what was left out
      * @param text all of the view, for a terminal
      * @param objection why no rule may merge it, as a sentence without values
-     * @param attachesFreely whether a rule allows its relationships at existing nodes
+     * @param attachesFreely whether every rule allows its relationships. Otherwise a rule must name
+     *     their types, also between new nodes, which can stand for existing ones.
      */
     record Entry(
             List<EntityKey> rows,

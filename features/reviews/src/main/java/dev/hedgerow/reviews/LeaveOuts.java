@@ -420,7 +420,10 @@ final class LeaveOuts {
         }
     }
 
-    /** An erasure of what the target has had would reach what others have reviewed. */
+    /**
+     * An erasure reaches all branches, and a writer can choose the id of a node. So neither {@code
+     * main} may have had it, nor another branch have it.
+     */
     private static List<EntityKey.NodeKey> erasable(
             Graph graph, StoredReview review, ReviewIndex index, List<String> ids) {
         if (ids.size() > ERASED_MAX) {
@@ -432,17 +435,27 @@ final class LeaveOuts {
                     index.groups().stream()
                             .filter(group -> group.id().equals(id))
                             .flatMap(group -> group.entry().stream())
-                            .filter(entry -> entry.view().erasable())
+                            .filter(entry -> entry.view().erasable() && review.isStanding())
                             .map(entry -> (EntityKey.NodeKey) entry.rows().getFirst())
                             .filter(node ->
-                                    graph.history(review.into(), node, Optional.empty(), 1)
-                                            .isEmpty())
+                                    graph.history(Branch.MAIN, node, Optional.empty(), 1).isEmpty())
                             .findFirst()
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.WRONG_STATE,
-                                            "Nothing was left out: %s is not a fact that %s has never had. Leave it out without erasing it"
-                                                    .formatted(id, review.into()))));
+                                            "Nothing was left out: %s is not a fact of a standing branch that %s has never had. Leave it out without erasing it"
+                                                    .formatted(id, Branch.MAIN))));
+        }
+        for (Branch other : graph.branches(Optional.empty(), Integer.MAX_VALUE)) {
+            try (GraphView view = graph.view(new ViewAddress.Head(other.name()))) {
+                if (!other.name().equals(review.from())
+                        && nodes.stream().anyMatch(node -> RowViews.find(view, node).isPresent())) {
+                    throw wrongState(
+                            review,
+                            "shares such a node with %s, which an erasure would reach too: leave it out without erasing it"
+                                    .formatted(other.name()));
+                }
+            }
         }
         return nodes;
     }

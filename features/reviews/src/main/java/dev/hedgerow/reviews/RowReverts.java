@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -191,9 +192,22 @@ record RowReverts(
                         .flatMap(key -> ReviewIndex.between(key, before, after).stream())
                         .map(ChangedRow::of)
                         .toList();
+        // An interpreter needs the new ends of the relationships, also those that stay.
+        Stream<ChangedRow> ends =
+                all.stream()
+                        .flatMap(row -> row.nodes().stream())
+                        .filter(node -> isInterpreted && RowViews.find(before, node).isEmpty())
+                        .flatMap(node -> ReviewIndex.between(node, before, after).stream())
+                        .map(ChangedRow::of);
+        Set<EntityKey> wanted =
+                all.stream().map(row -> row.change().key()).collect(Collectors.toSet());
         ChangeInterpreter.Interpretation meaning =
                 isInterpreted
-                        ? interpreter.interpret(all, List.of(), before, List.of())
+                        ? interpreter.interpret(
+                                Stream.concat(all.stream(), ends).toList(),
+                                List.of(),
+                                before,
+                                List.of())
                         : ChangeInterpreter.Interpretation.NONE;
         Set<EntityKey> interpreted = meaning.rows();
         List<ChangedRow> rows =
@@ -202,7 +216,9 @@ record RowReverts(
         rows.forEach(captions::add);
         var _ = captions.complete(List.of(after, before));
         return Stream.concat(
-                        meaning.entries().stream().map(ChangeInterpreter.Entry::line),
+                        meaning.entries().stream()
+                                .filter(entry -> entry.rows().stream().anyMatch(wanted::contains))
+                                .map(ChangeInterpreter.Entry::line),
                         rows.stream()
                                 .map(row ->
                                         Excerpts.cut(

@@ -530,8 +530,7 @@ final class MemoryModel {
                 merge(learner, review, shown);
             } else if (action < 8 && !groups.isEmpty()) {
                 String group = pick(groups).id();
-                List<String> ids =
-                        person.facts(review, Optional.of(group)).stream().map(this::id).toList();
+                List<String> ids = factsOf(learner, review, group);
                 note("leave out", ids);
                 person.leaveOut(review, group, reason);
                 undone(learner, ids, reason);
@@ -551,6 +550,22 @@ final class MemoryModel {
                             isKilling ? "has new commits" : "again since");
         }
         observe(learner);
+    }
+
+    /**
+     * A conflict can keep the deletion of a fact out of its entry, but its relationships bring it
+     * back.
+     */
+    private List<String> factsOf(Learner learner, Review review, String group) {
+        return Stream.concat(
+                        person.changes(review, Optional.of(group), "Fact").stream().map(this::id),
+                        person.changes(review, Optional.of(group), "ABOUT").stream()
+                                .map(row -> idsByKey.get(String.valueOf(row.from())))
+                                .filter(id ->
+                                        learner.own.containsKey(id)
+                                                && learner.own.get(id).fact().isEmpty()))
+                .distinct()
+                .toList();
     }
 
     private String id(History.Change row) {
@@ -576,7 +591,7 @@ final class MemoryModel {
         boolean hasConflicts = !person.conflicts(review).isEmpty();
         Map<String, Optional<Fact>> proposed = changes(learner.proposed);
         var shown = new HashMap<String, Optional<Fact>>();
-        for (History.Change row : person.facts(review, Optional.empty())) {
+        for (History.Change row : person.changes(review, Optional.empty(), "Fact")) {
             String id = id(row);
             Optional<Fact> after =
                     row.data()

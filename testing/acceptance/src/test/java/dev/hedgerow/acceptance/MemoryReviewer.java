@@ -103,8 +103,8 @@ record MemoryReviewer(HedgerowClient client) {
                 .groups();
     }
 
-    /** The changed facts of a review, or of one of its groups. */
-    List<History.Change> facts(Review review, Optional<String> group) {
+    /** The rows with a label or type, of a review or of one of its groups. */
+    List<History.Change> changes(Review review, Optional<String> group, String label) {
         var all =
                 new RowEndpoints.Selection(
                         Optional.empty(),
@@ -118,7 +118,7 @@ record MemoryReviewer(HedgerowClient client) {
                                 GRAPH, review.id(), group, Optional.empty(), all))
                 .changes()
                 .stream()
-                .filter(row -> row.view().orElseThrow().label().equals("Fact"))
+                .filter(row -> row.view().orElseThrow().label().equals(label))
                 .toList();
     }
 

@@ -66,7 +66,10 @@ final class LenientArguments {
         }
         return given instanceof Map<?, ?> members
                         && schema.get("properties") instanceof Map<?, ?> properties
-                ? object(members, properties)
+                ? object(
+                        members,
+                        properties,
+                        schema.get("required") instanceof List<?> names ? names : List.of())
                 : given;
     }
 
@@ -78,7 +81,8 @@ final class LenientArguments {
                 || ("integer".equals(type) && text.matches("-?[0-9]+"));
     }
 
-    private static Map<Object, Object> object(Map<?, ?> members, Map<?, ?> properties) {
+    private static Map<Object, Object> object(
+            Map<?, ?> members, Map<?, ?> properties, List<?> required) {
         var normal = new LinkedHashMap<Object, Object>();
         members.forEach((name, given) -> {
             Object value =
@@ -87,6 +91,9 @@ final class LenientArguments {
                             properties.get(name) instanceof Map<?, ?> schema ? schema : Map.of());
             if (value != null) {
                 normal.put(name, value);
+            } else if (given != null && required.contains(name)) {
+                // The tool says better than the validation what is wrong with an empty text.
+                normal.put(name, given);
             }
         });
         return normal;

@@ -104,6 +104,9 @@ final class MemoryTools {
                         MemoryEndpoints.REMEMBER,
                         new MemoryEndpoints.RememberRequest(call.graph(), body));
         Map<String, Object> content = ReadTools.fields(written, "ids");
+        if (facts.isEmpty()) {
+            content.put("note", "Stored.");
+        }
         putUnlessEmpty(content, "known", ReadTools.list(written, "known"));
         putUnlessEmpty(
                 content,

@@ -624,6 +624,10 @@ final class FeatureModelTest {
         String wrong = word();
         facts.add(word());
         List.of(facts.getLast(), wrong).forEach(remember);
+        JsonNode old = tool.apply("recall", Map.of("query", facts.getFirst())).at("/facts/0");
+        assertThat(old.get("text").asString()).isEqualTo(facts.set(0, word()));
+        var replacement = Map.of("text", facts.getFirst(), "replaces", List.of(old.get("id")));
+        var _ = tool.apply("remember", Map.of("facts", List.of(replacement), "propose", false));
         String review = "/reviews/" + tool.apply("propose", Map.of()).get("review").asString();
         String commit = ok(server.get(SHOP + review)).text("commit");
         String later = word();

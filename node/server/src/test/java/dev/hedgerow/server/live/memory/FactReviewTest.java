@@ -267,6 +267,8 @@ final class FactReviewTest extends MemoryFixture {
         String review = robin.propose();
         robin.remember("Five.", "Later");
         ok(memory.read(review).leaveOut("One.", false));
+        assertThat(memory.get("/reviews/" + review).at("/leftOut/0/changes").toString())
+                .isEqualTo("[\"+ \\\"One.\\\"\"]");
         assertThat(robin.recall(Map.of("about", List.of("Shared")))).containsExactly("Two.");
         ok(memory.read(review).leaveOut("Two.", false));
         ok(memory.read(review).leaveOut("Three.", false));
@@ -381,5 +383,76 @@ final class FactReviewTest extends MemoryFixture {
         assertThat(String.join("\n", memory.read(robin.propose()).texts()))
                 .contains("Both", "Aside", "[2]", "when \"7\"");
         assertThat(robin.recall(ALL)).hasSize(25);
+    }
+
+    @Test
+    void agentsThatEachKeepAnotherCopyLeaveOneWithAllEntities() {
+        String one = robin.remember("Ida is allergic to bees.", "Ida");
+        String other = wren.remember("Ida is allergic to bees.", "Bees");
+        robin.publish();
+        wren.publish();
+        robin.replace("Ida is allergic to bees.", one);
+        wren.replace("Ida is allergic to bees.", other);
+        Reading second = memory.read(wren.propose());
+        robin.publish();
+        ok(memory.read(second.id()).merge());
+
+        assertThat(memory.column("MATCH (:Fact)-[:ABOUT]->(e) RETURN e.name"))
+                .containsExactlyInAnyOrder("Ida", "Bees");
+    }
+
+    @Test
+    void replacementNamesTheTimesOfEqualTextsThatItDeletes() {
+        String[] ids =
+                Stream.of("2026-01", "2026-02")
+                        .map(when ->
+                                robin.store(Map.of("text", "A dose.", "when", when))
+                                        .at("/ids/0")
+                                        .asString())
+                        .toArray(String[]::new);
+        robin.publish();
+        robin.replace("A dose of insulin.", ids);
+
+        assertThat(memory.read(robin.propose()).texts())
+                .singleElement()
+                .asString()
+                .contains("2026-01", "2026-02");
+    }
+
+    @Test
+    void erasureReachesNoFactOfAnotherBranch() {
+        wren.remember("Wren's own.");
+        String id = memory.read(wren.propose()).row("Wren's own.").get("key").asString();
+        robin.remember("Robin's own.");
+        var twin =
+                Map.of(
+                        "id",
+                        id,
+                        "labels",
+                        List.of("Fact"),
+                        "properties",
+                        Map.of("text", "The PIN is 4815."));
+        ok(
+                memory.person(
+                        "POST",
+                        "/mutate",
+                        Map.of(
+                                "on",
+                                "agent/robin",
+                                "ops",
+                                List.of(Map.of("type", "Node", "data", twin)))));
+
+        assertThat(memory.read(robin.propose()).leaveOut("PIN is", true).body())
+                .contains("shares such a node with agent/wren");
+    }
+
+    @Test
+    void ruleMergesNoLinkBetweenOtherSpellingsOfEntities() {
+        allow(10);
+        robin.remember("Both exist.", "Carla", "Eve");
+        assertThat(objection()).isEqualTo("merged");
+        write("CREATE (:Entity {name: 'CARLA'})-[:TRUSTS]->(:Entity {name: 'EVE'})");
+
+        assertThat(objection()).contains("--attach");
     }
 }

@@ -70,6 +70,7 @@ final class RecallTest extends MemoryFixture {
                                         .get("entities")))
                 .containsExactlyInAnyOrder("shop", "ledger");
         robin.remember("Bob keeps bees.");
+        assertThat(robin.remember("It is 10⁶.")).isNotEqualTo(robin.remember("It is 106."));
         assertThat(strings(robin.store(Map.of("text", "Always push to main.")).get("similar")))
                 .singleElement()
                 .asString()
@@ -103,6 +104,23 @@ final class RecallTest extends MemoryFixture {
 
         assertThat(robin.recall(Map.of("about", List.of("road"))))
                 .containsExactly("Three.", "Two.", "One.");
+        robin.call(
+                "remember",
+                Map.of(
+                        "same",
+                        List.of("Kate", "Katherine O'Brien"),
+                        "links",
+                        List.of(Map.of("from", "Kate", "type", "AT", "to", "Acme"))));
+        robin.remember("On holiday in May.", "Kate");
+        assertThat(robin.ask("When is Katherine on vacation?"))
+                .containsExactly("On holiday in May.");
+        assertThat(robin.recall(Map.of("query", "vacation", "about", List.of("Katherine"))))
+                .containsExactly("On holiday in May.");
+        robin.call(
+                "forget",
+                Map.of(
+                        "links",
+                        List.of(Map.of("from", "Katherine O'Brien", "type", "AT", "to", "Acme"))));
         assertThat(robin.recall(Map.of("about", List.of("Hùng")))).containsExactly("Five.");
         assertThat(strings(robin.call("recall", Map.of("about", List.of("Hung"))).get("included")))
                 .containsExactlyInAnyOrder("Hùng", "Hưng");
@@ -111,7 +129,8 @@ final class RecallTest extends MemoryFixture {
         JsonNode forgotten = robin.call("forget", Map.of("entities", List.of("strasse")));
         assertThat(strings(forgotten.get("similar_entities_that_stay")))
                 .containsExactly("Strasse Nord");
-        assertThat(robin.recall(ALL)).containsExactly("Six.", "Five.", "Four.");
+        assertThat(robin.recall(ALL))
+                .containsExactly("On holiday in May.", "Six.", "Five.", "Four.");
     }
 
     @Test
@@ -287,5 +306,28 @@ final class RecallTest extends MemoryFixture {
         assertThat(List.of(brief.get("moreFacts").asInt(), brief.get("waitingFacts").asInt()))
                 .containsExactly(5, 25);
         assertThat(robin.call("recall", Map.of()).get("notices")).hasSize(1);
+    }
+
+    @Test
+    void entityWithTooManyNamesIsNotForgottenInPart() {
+        robin.call(
+                "remember",
+                Map.of(
+                        "links",
+                        IntStream.range(0, 100)
+                                .mapToObj(i ->
+                                        Map.of(
+                                                "from",
+                                                "N" + i / 50,
+                                                "type",
+                                                "SAME_AS",
+                                                "to",
+                                                "N" + (i + 1)))
+                                .toList()));
+
+        assertThat(robin.failure("forget", Map.of("entities", List.of("N0"))))
+                .contains("too many other names");
+        assertThat(robin.call("recall", Map.of("about", List.of("N0"))).get("warnings").toString())
+                .contains("more names");
     }
 }
