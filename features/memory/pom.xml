@@ -12,6 +12,7 @@
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>

@@ -267,7 +267,7 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
     }
 
     /** A cell that is a list. */
-    static List<?> list(List<@Nullable Object> row, int column) {
+    static List<?> list(List<?> row, int column) {
         return (List<?>) Objects.requireNonNull(row.get(column));
     }
 }

@@ -382,7 +382,7 @@ final class PendingEntry {
                         ? "Look at these first"
                         : entities.stream()
                                 .min(
-                                        Comparator.comparing((String name) ->
+                                        Comparator.comparingInt((String name) ->
                                                         -uses.getOrDefault(
                                                                 Folding.caseless(name), 0))
                                                 .thenComparing(name -> name))

@@ -542,7 +542,7 @@ final class MemoryModel {
                 undone(learner, List.copyOf(learner.proposed.keySet()), reason);
             }
         } catch (ClientException e) {
-            note("superseded", e.getMessage());
+            note("superseded", e);
             // A repeated request finds the review moved by the first one.
             assertThat(e.getMessage())
                     .containsAnyOf(
@@ -598,7 +598,7 @@ final class MemoryModel {
                             .filter(_ -> !row.op().equals("delete"))
                             .map(data ->
                                     new Fact(
-                                            (String) data.get("text"),
+                                            String.valueOf(data.get("text")),
                                             Optional.ofNullable((String) data.get("scope"))));
             if (after.equals(inMain(id))) {
                 continue;

@@ -126,6 +126,7 @@ final class ModulesTest {
                             Set.of(
                                     "kernel",
                                     "store",
+                                    "operations",
                                     "search",
                                     "schema",
                                     "graph",
