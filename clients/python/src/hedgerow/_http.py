@@ -145,14 +145,14 @@ class Connections:
     """The connections to one node, which are kept between requests. Thread-safe."""
 
     def __init__(self, url: str, tls: ssl.SSLContext | None) -> None:
+        self._idle: deque[socket.socket] = deque()
+        self._open: set[socket.socket] = set()
         parts = urlsplit(url)
         self.url = url
         self._tls = tls if parts.scheme == "https" else None
         self._address = (parts.hostname or "", parts.port or (443 if self._tls else 80))
         self._prefix = parts.path
         self._host = parts.netloc.rpartition("@")[2].encode("idna").decode()
-        self._idle: deque[socket.socket] = deque()
-        self._open: set[socket.socket] = set()
         self._process = os.getpid()
 
     def send(
@@ -217,10 +217,12 @@ class Connections:
                     connection.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
             if self._tls:
                 connection = self._tls.wrap_socket(connection, server_hostname=self._address[0])
-        except OSError as error:
+        except BaseException as error:  # also Ctrl-C
             if connection:
                 connection.close()
-            raise NotConnectedError(str(error)) from error
+            if isinstance(error, OSError):
+                raise NotConnectedError(str(error)) from error
+            raise
         self._open.add(connection)
         return connection
 
@@ -243,6 +245,9 @@ class Connections:
         self._idle.clear()
         for connection in self._open.copy():
             self.release(connection, False)
+
+    # A thread that was connecting while its client was closed has left one more.
+    __del__ = close
 
 
 def _is_readable(connection: socket.socket) -> bool:

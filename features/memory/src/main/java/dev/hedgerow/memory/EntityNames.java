@@ -1,6 +1,6 @@
 package dev.hedgerow.memory;
 
-import dev.hedgerow.search.Folding;
+import dev.hedgerow.search.CaseFolder;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Finds entities by name. Names that are {@linkplain Folding#caseless caseless} equal are one
+ * Finds entities by name. Names that are {@linkplain CaseFolder#caseless caseless} equal are one
  * entity, and so are those that {@code SAME_AS} connects. The full-text index of the names gives
  * the candidates.
  */
@@ -41,7 +41,7 @@ record EntityNames(MemoryView view) {
                     .formatted(Arguments.NAME_MAX);
 
     private static final Pattern WORD_CHARACTER =
-            Pattern.compile("[\\p{L}\\p{N}\\p{M}&&[^" + Folding.UNSPACED + "]]");
+            Pattern.compile("[\\p{L}\\p{N}\\p{M}&&[^" + CaseFolder.UNSPACED + "]]");
 
     /**
      * For each name, the stored ones that have a term in common with it. An identical one is first.
@@ -74,10 +74,10 @@ record EntityNames(MemoryView view) {
 
     /** For each name, its stored spellings. */
     Map<String, List<String>> spellings(Collection<String> names) {
-        Map<String, List<String>> found = candidates(names, Folding::caseless);
+        Map<String, List<String>> found = candidates(names, CaseFolder::caseless);
         found.replaceAll((name, all) -> {
-            String caseless = Folding.caseless(name);
-            return all.stream().filter(each -> Folding.caseless(each).equals(caseless)).toList();
+            String caseless = CaseFolder.caseless(name);
+            return all.stream().filter(each -> CaseFolder.caseless(each).equals(caseless)).toList();
         });
         return found;
     }
@@ -116,7 +116,7 @@ record EntityNames(MemoryView view) {
 
     /** For each name, the stored ones that have it as whole words, or that it has. */
     Map<String, List<String>> resembling(Collection<String> names) {
-        Map<String, List<String>> found = candidates(names, Folding::caseless);
+        Map<String, List<String>> found = candidates(names, CaseFolder::caseless);
         found.replaceAll((name, all) ->
                 all.stream().filter(each -> hasWords(each, name) || hasWords(name, each)).toList());
         return found;
@@ -151,12 +151,12 @@ record EntityNames(MemoryView view) {
 
     /** Accents count only if both have some: Hung finds Hùng and Hưng, who are two people. */
     private static boolean hasWords(String text, String words) {
-        String bareText = Folding.unaccented(text);
-        String bareWords = Folding.unaccented(words);
+        String bareText = CaseFolder.unaccented(text);
+        String bareWords = CaseFolder.unaccented(words);
         return contains(bareText, bareWords)
-                && (bareText.equals(Folding.caseless(text))
-                        || bareWords.equals(Folding.caseless(words))
-                        || contains(Folding.caseless(text), Folding.caseless(words)));
+                && (bareText.equals(CaseFolder.caseless(text))
+                        || bareWords.equals(CaseFolder.caseless(words))
+                        || contains(CaseFolder.caseless(text), CaseFolder.caseless(words)));
     }
 
     private static boolean contains(String text, String words) {

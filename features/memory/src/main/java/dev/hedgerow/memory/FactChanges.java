@@ -11,7 +11,7 @@ import dev.hedgerow.reviews.ChangeInterpreter;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.search.Folding;
+import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +61,7 @@ final class FactChanges implements ChangeInterpreter {
         var uses = new HashMap<String, Integer>();
         entries.forEach(entry ->
                 entry.entities()
-                        .forEach(name -> uses.merge(Folding.caseless(name), 1, Integer::sum)));
+                        .forEach(name -> uses.merge(CaseFolder.caseless(name), 1, Integer::sum)));
         Set<String> earlier = PendingEntry.refusedTexts(refused);
         return new Interpretation(
                 entries.stream()

@@ -1,7 +1,7 @@
 package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Call;
-import dev.hedgerow.search.Folding;
+import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -147,13 +147,14 @@ final class FactDraft {
      */
     Map<String, Object> parameter(Function<String, String> spelling) {
         var linked = new HashSet<String>();
-        stored.ifPresent(fact -> fact.about().forEach(name -> linked.add(Folding.caseless(name))));
+        stored.ifPresent(
+                fact -> fact.about().forEach(name -> linked.add(CaseFolder.caseless(name))));
         return Map.of(
                 "key", stored.map(StoredFact::key).orElse(""),
                 "values", values,
                 "about",
                         about.stream()
-                                .filter(name -> linked.add(Folding.caseless(name)))
+                                .filter(name -> linked.add(CaseFolder.caseless(name)))
                                 .map(spelling)
                                 .toList());
     }

@@ -9,7 +9,7 @@ import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.reviews.ChangeInterpreter;
-import dev.hedgerow.search.Folding;
+import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -38,7 +38,7 @@ final class PendingEntry {
                             (ChangeInterpreter.Entry entry) -> entry.view().warnings().isEmpty())
                     .thenComparing(entry ->
                             entry.view().about().isEmpty() && entry.view().kind().equals("fact"))
-                    .thenComparing(entry -> Folding.unaccented(entry.view().heading()))
+                    .thenComparing(entry -> CaseFolder.unaccented(entry.view().heading()))
                     .thenComparing(entry -> entry.view().heading())
                     .thenComparing(entry -> entry.view().kind())
                     .thenComparing(entry -> entry.view().before().isEmpty())
@@ -384,7 +384,7 @@ final class PendingEntry {
                                 .min(
                                         Comparator.comparingInt((String name) ->
                                                         -uses.getOrDefault(
-                                                                Folding.caseless(name), 0))
+                                                                CaseFolder.caseless(name), 0))
                                                 .thenComparing(name -> name))
                                 .map(name ->
                                         ValueTexts.escaped(Excerpts.cut(name, Arguments.NAME_MAX)))
@@ -412,7 +412,15 @@ final class PendingEntry {
                 line,
                 terminalText(view),
                 objection(view, isForeign),
-                kind.equals(FACT) && after.filter(state -> state.labels().size() == 1).isPresent());
+                attachesFreely());
+    }
+
+    /** A new text says what it is about. A fact that keeps its text gets no entity for free. */
+    private boolean attachesFreely() {
+        return kind.equals(FACT)
+                && after.filter(state -> state.labels().size() == 1).isPresent()
+                && !before.flatMap(state -> text(state, MemorySchema.TEXT))
+                        .equals(after.flatMap(state -> text(state, MemorySchema.TEXT)));
     }
 
     private void mark(boolean wasRefused) {

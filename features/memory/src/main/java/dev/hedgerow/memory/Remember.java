@@ -5,7 +5,7 @@ import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.Memory.Link;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.search.Folding;
+import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -374,10 +374,10 @@ final class Remember extends MemoryWrite {
                     .spellings(names)
                     .forEach((name, stored) ->
                             spelt.putIfAbsent(
-                                    Folding.caseless(name),
+                                    CaseFolder.caseless(name),
                                     stored.isEmpty() ? name : stored.getFirst()));
             Function<String, String> spelling =
-                    name -> spelt.getOrDefault(Folding.caseless(name), name);
+                    name -> spelt.getOrDefault(CaseFolder.caseless(name), name);
             return Map.of(
                     "deleted", List.copyOf(deleted),
                     "created", created.stream().map(draft -> draft.parameter(spelling)).toList(),

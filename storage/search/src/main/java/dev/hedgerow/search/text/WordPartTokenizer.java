@@ -1,6 +1,6 @@
 package dev.hedgerow.search.text;
 
-import dev.hedgerow.search.Folding;
+import dev.hedgerow.search.CaseFolder;
 import java.io.IOException;
 import java.text.Normalizer;
 import java.util.ArrayDeque;
@@ -12,17 +12,17 @@ import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
 
 /**
- * Splits a text of any language into {@linkplain Folding#unaccented folded} words. All punctuation
- * separates, so file names, hosts and elisions fall into their parts, and a word in camel case is
- * followed by its own. Scripts without spaces give bigrams (McNamee and Mayfield, "Character N-Gram
- * Tokenization for European Language Text Retrieval", 2004), and also unigrams where one character
- * can be a word.
+ * Splits a text of any language into {@linkplain CaseFolder#unaccented folded} words. All
+ * punctuation separates, so file names, hosts and elisions fall into their parts, and a word in
+ * camel case is followed by its own. Scripts without spaces give bigrams (McNamee and Mayfield,
+ * "Character N-Gram Tokenization for European Language Text Retrieval", 2004), and also unigrams
+ * where one character can be a word.
  */
 final class WordPartTokenizer extends Tokenizer {
     private static final Pattern WORD =
             Pattern.compile(
                     "(?<run>[%1$s][%1$s\\p{M}]{0,255}+)|[\\p{L}\\p{N}&&[^%1$s]][\\p{L}\\p{N}\\p{M}&&[^%1$s]]{0,255}+|\\p{So}"
-                            .formatted(Folding.UNSPACED));
+                            .formatted(CaseFolder.UNSPACED));
     private static final Pattern HUMP =
             Pattern.compile("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll}{2})");
 
@@ -64,10 +64,10 @@ final class WordPartTokenizer extends Tokenizer {
     }
 
     private void addParts(String word) {
-        pending.add(new Token(Folding.unaccented(word), words.start(), words.end()));
+        pending.add(new Token(CaseFolder.unaccented(word), words.start(), words.end()));
         String[] parts = HUMP.split(word, -1);
         for (int i = 0; parts.length > 1 && i < parts.length; i++) {
-            pending.add(new Token(Folding.unaccented(parts[i]), words.start(), words.end()));
+            pending.add(new Token(CaseFolder.unaccented(parts[i]), words.start(), words.end()));
         }
     }
 

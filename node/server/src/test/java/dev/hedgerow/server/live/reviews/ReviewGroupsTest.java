@@ -345,7 +345,7 @@ final class ReviewGroupsTest {
         assertThat(ok(server.ask(mia, "POST", path, request)).json().toString())
                 .isEqualTo(
                         """
-                        {"rows":2,"dependents":1,"changes":["+ A \\"good\\" -R-> A \\"bad\\"  k: \\"r\\""]}\
+                        {"rows":2,"dependents":1,"changes":["+ A \\"good\\" -R-> A \\"bad\\"  k: \\"r\\""],"erasures":[]}\
                         """);
         request.put("withDependents", true);
         String rest = ok(server.ask(mia, "POST", path, request)).text("commit");

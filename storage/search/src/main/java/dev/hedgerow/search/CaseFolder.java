@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.apache.lucene.analysis.miscellaneous.ASCIIFoldingFilter;
 
 /** Removes the differences between spellings of one text. */
-public final class Folding {
+public final class CaseFolder {
     /** A character class of the scripts whose words need no space between them. */
     public static final String UNSPACED =
             "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsHangul}\\p{IsThai}\\x{30FC}\\x{FF70}\\x{FF9E}\\x{FF9F}";
@@ -20,7 +20,7 @@ public final class Folding {
     /** The longest result of {@link ASCIIFoldingFilter} for one character. */
     private static final int EXPANSION_MAX = 4;
 
-    private Folding() {}
+    private CaseFolder() {}
 
     /** NFKC and full case folding, for compatibility caseless matching (Unicode 16, 3.13). */
     public static String caseless(String text) {
