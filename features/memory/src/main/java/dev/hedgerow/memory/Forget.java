@@ -153,7 +153,6 @@ final class Forget extends MemoryWrite {
 
     @Override
     Result repeated(Attempt attempt) {
-        return new Result(
-                List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, true);
+        return new Result(List.of(), List.of(), List.of(), entities, List.of(), List.of(), 0, true);
     }
 }

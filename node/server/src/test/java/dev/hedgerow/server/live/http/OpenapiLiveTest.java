@@ -431,7 +431,7 @@ class OpenapiLiveTest {
             // the next answer has a notice
             ok(server.post(graph + "/reviews/" + review + "/return", Map.of("message", "Which?")));
             recorded("recall", post.apply("recall", Map.of("query", "tea")));
-            recorded("briefMemory", ok(server.ask(agent, "GET", memory + "/brief", null)));
+            recorded("brief", ok(server.ask(agent, "GET", memory + "/brief", null)));
             recorded("forget", post.apply("forget", Map.of("entities", List.of("Anna"))));
         }
 
