@@ -17,7 +17,7 @@ import pandas
 import polars
 import polars.testing
 import pytest
-from conftest import Node
+from conftest import DISTRIBUTION, Node
 from test_interchange import _run_with_pyarrow, new
 
 import hedgerow
@@ -171,15 +171,14 @@ def test_modes_of_an_open_graph(db: hedgerow.Client) -> None:
     assert graph.query("MATCH ()-[e:KNOWS]->() RETURN count(e)").scalar() == 2
     one, edge = {"Person": [{"id": 1}]}, [{"from": 1, "to": 9}]
     refused: list[tuple[Any, Any, dict[str, Any], str]] = [
-        (one, {}, {"mode": "insert"}, "Person with id 1 exists already; nothing was written"),
-        (one, {}, {"mode": "sync"}, "has no mode 'sync'"),
-        (one, {}, {"keys": {"Persn": "id"}}, "no label of the load"),
-        (one, {"R": edge}, {}, "There is no Person with id 9"),
-        (one, twice, {}, "2 rows of KNOWS have the ends"),
-        ({"Person": [{"id": 4}, {"id": 4}]}, {}, {}, "2 rows of Person have the id 4"),
-        ({"Person": [{"id": 4}, {"id": None}]}, {}, {}, "Row 2 of Person has no id"),
+        (one, {}, {"mode": "insert"}, "Person with id '1' exists already"),
+        (one, {}, {"keys": {"Persn": "id"}}, "no label or relationship type of the load"),
+        (one, {"R": edge}, {}, "there is no Person with id '9'"),
+        (one, twice, {}, "with these ends is already in KNOWS:1"),
+        ({"Person": [{"id": 4}, {"id": 4}]}, {}, {}, "id '4' is already in Person:1"),
+        ({"Person": [{"id": 4}, {"id": None}]}, {}, {}, "Person:2.* has no `id`"),
         ({"Log": [{"text": "a"}]}, {"R": edge}, {}, "need a key of Log"),
-        (one | {"Town": []}, {"R": edge}, {}, "name them like 'Person:R:Town'"),
+        (one | {"Town": [{"id": 1}]}, {"R": edge}, {}, "name them like 'Person:R:Town'"),
     ]
     head = graph.commits()[0].commit
     for nodes, edges, options, message in refused:
@@ -188,7 +187,44 @@ def test_modes_of_an_open_graph(db: hedgerow.Client) -> None:
     assert [(each.name, each.commit) for each in graph.branches()] == [("main", head)]
 
 
-def test_open_load_of_several_requests_is_one_commit(db: hedgerow.Client) -> None:
+def test_parquet_keeps_its_types_in_an_open_graph(
+    db: hedgerow.Client, node: Node, tmp_path: Path
+) -> None:
+    graph, path = new(db), tmp_path / "t.parquet"
+    row = {
+        "id": "7",
+        "day": NOON.date(),
+        "local": NOON,
+        "instant": NOON.replace(tzinfo=timezone.utc),
+        "time": NOON.time(),
+        "days": [NOON.date()],
+        "blob": b"b",
+        "floats": [0.1, 2.0],
+    }
+    polars.DataFrame([row | {"price": Decimal("1.50")}]).write_parquet(path)
+    load = ["load", graph.name, "--node", f"T={path}", "--data", str(node.data)]
+    subprocess.run([DISTRIBUTION / "bin/hedgerow", *load], check=True)
+
+    assert graph.query("MATCH (t:T) RETURN properties(t)").scalar() == row | {"price": 1.5}
+
+
+def test_open_sync_has_counts_by_label_and_dictionaries_keep_what_they_lack(
+    db: hedgerow.Client,
+) -> None:
+    graph = new(db)
+    graph.load({"Person": [{"id": id, "a": 1, "b": timedelta(1)} for id in range(3)]})
+
+    rows = [{"id": 0, "a": None}, {"id": 1, "c": 2}]
+    commit = graph.load({"Person": rows, "Town": []}, keys={"Town": "name"}, mode="sync")
+
+    assert commit.counts == {"Person": Counts(0, 2, 1)}
+    found = graph.query("MATCH (p:Person) RETURN p.a, p.b.seconds + p.b.days > 0 ORDER BY p.id")
+    assert found.rows == [(None, True), (1, True)]
+    with pytest.raises(hedgerow.InvalidDataError, match="`id` cannot be the decimal"):
+        graph.load({"Person": [{"id": Decimal("0.1234567890123456789")}]})
+
+
+def test_large_open_load_is_one_commit(db: hedgerow.Client) -> None:
     graph = new(db)
     nodes = {"Person": pandas.DataFrame({"id": range(400), "text": "t" * 10_000})}
     before = len(graph.commits())

@@ -16,7 +16,7 @@ from .values import UTC, decode, encode
 
 _EPOCH = datetime(1970, 1, 1)
 _OFFSET = re.compile(r"(?:UTC|GMT|UT)?([+-]\d\d:\d\d(?::\d\d)?)")
-_PLAIN = frozenset({type(None), bool, int, str})
+PLAIN = frozenset({type(None), bool, int, str})
 
 
 class Packed:
@@ -154,7 +154,7 @@ def rows_json(table: Mapping[str, Column]) -> Any:
         return []
     columns = {
         name: column_json(column)
-        if isinstance(column, Packed) or _PLAIN.issuperset(map(type, column))
+        if isinstance(column, Packed) or PLAIN.issuperset(map(type, column))
         else encode(column)
         for name, column in table.items()
     }

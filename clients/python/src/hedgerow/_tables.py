@@ -6,10 +6,11 @@ import json
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
+from itertools import groupby
 from typing import IO, Any
 from uuid import UUID
 
-from ._columns import Column, Packed, Table, column_json, joined, length, rows_json, values
+from ._columns import PLAIN, Column, Packed, Table, column_json, joined, length, rows_json, values
 from ._frames import Frame, library
 from .errors import InvalidRequestError
 from .values import Duration, Node, encode, encode_bytes, is_missing, plain
@@ -199,21 +200,73 @@ def write_load(
             ends = take_ends(name, row) if kind == "edge" else {}
             target.write(_line({kind: name, **ends, "data": row}, f"Row {number} of {name}"))
         return "rows"
+    return _write_columns(kind, name, parts, target, _key_columns, column_json)
+
+
+def write_labelled(kind: str, name: str, data: Frame, target: IO[bytes]) -> str:
+    """Like :func:`write_load` for an open graph, in which each value has its own type."""
+    parts = tables(data, ("s",))
+    if parts is None:
+        # A name that a dictionary lacks is no null, which would remove the property.
+        runs = (list(rows) for _, rows in groupby(records(data), frozenset))
+        parts = (_columns(name, run) for run in runs)
+    return _write_columns(kind, name, parts, target, lambda _, end: [end], _tagged_column)
+
+
+def _columns(name: str, rows: list[dict[str, Any]]) -> Table:
+    if not rows[0]:
+        raise InvalidRequestError(
+            f"A row of {name} has no values", code="invalid_request", fix="give it a key"
+        )
+    return {each: [row[each] for row in rows] for each in rows[0]}
+
+
+def _tagged_column(column: Column) -> Any:
+    if isinstance(column, Packed) or PLAIN.issuperset(map(type, column)):
+        return column_json(column)
+    return [_tagged(each) for each in column]
+
+
+def _tagged(value: Any) -> Any:
+    """The JSON of a parameter, except that a stored duration is a list."""
+    match value:
+        case timedelta() if not is_missing(value):
+            return _tagged(Duration.of(value))
+        case Duration():
+            return {"$duration": [value.months, value.days, value.seconds, value.nanoseconds]}
+        case list() | tuple() | set() | frozenset():
+            return [_tagged(each) for each in value]
+    return encode(value)
+
+
+def _write_columns(
+    kind: str,
+    name: str,
+    parts: Iterable[Table],
+    target: IO[bytes],
+    split: Callable[[str, Column], list[Column]],
+    to_json: Callable[[Column], Any],
+) -> str:
     before = 0
     for table in parts:
         size = length(table)
         ends = take_ends(name, table) if kind == "edge" and size else {}
-        keys = {end: _key_columns(name, column) for end, column in ends.items()}
+        keys = {end: split(name, column) for end, column in ends.items()}
         first, step = 0, _BATCH_ROWS
         while first < size:
             rows = slice(first, min(size, first + step))
-            batch = {
-                kind: name,
-                "rows": rows.stop - first,
-                "columns": {each: column_json(column[rows]) for each, column in table.items()},
-                **{end: [column_json(part[rows]) for part in key] for end, key in keys.items()},
-            }
-            line = _line(batch, f"Rows {before + first + 1} to {before + rows.stop} of {name}")
+            what = f"Rows {before + first + 1} to {before + rows.stop} of {name}"
+            try:
+                batch = {
+                    kind: name,
+                    "rows": rows.stop - first,
+                    "columns": {each: to_json(column[rows]) for each, column in table.items()},
+                    **{end: [to_json(part[rows]) for part in key] for end, key in keys.items()},
+                }
+            except TypeError as error:
+                problem = f"{what} cannot be sent: {error}"
+                raise InvalidRequestError(problem, code="invalid_request") from error
+            line = _line(batch, what)
             if len(line) > _BATCH_BYTES and rows.stop - first > 1:
                 step = max(1, (rows.stop - first) * _BATCH_BYTES // len(line) // 2)
                 continue

@@ -340,7 +340,7 @@ class Graph:
 
         In an open graph, the names are labels and relationship types. Edges are named
         ``Source:TYPE:Target``, or only ``TYPE`` if the load has one label. ``merge`` and
-        ``replace`` find an edge by its ends, and ``insert`` adds parallel ones. It has no ``sync``.
+        ``replace`` find an edge by its ends, and ``insert`` adds parallel ones.
 
         Args:
             nodes: The rows by node type: frames of pandas, Polars or Arrow, or dictionaries. Each
@@ -354,6 +354,7 @@ class Graph:
                 the rows that the frame lacks.
             keys: In an open graph, the property that identifies the nodes of each label. Default:
                 that of its uniqueness constraint, else ``id``. Nodes without one are only added.
+                For a relationship type, the property that tells parallel edges apart.
             zone: In a typed graph, the zone of times that have none, such as ``Europe/Berlin``.
                 Default: such times are refused.
             preview: Whether to return the changes and write nothing.

@@ -83,18 +83,26 @@ public record Load(
      * @param preview whether the node only reports the changes and writes nothing
      * @param zone of the times without an offset, such as {@code Europe/Berlin}; else they are
      *     refused
+     * @param by in an open graph, the key properties of labels and relationship types, as {@code
+     *     Customer=mail}
      */
-    public record Options(String mode, List<String> nulls, boolean preview, Optional<String> zone) {
+    public record Options(
+            String mode,
+            List<String> nulls,
+            boolean preview,
+            Optional<String> zone,
+            List<String> by) {
         /** The default options: rows are merged, and only the empty field is null. */
         public static final Options NONE = new Options("merge", List.of(), false);
 
         public Options {
             nulls = List.copyOf(nulls);
+            by = List.copyOf(by);
         }
 
-        /** Options without a zone. */
+        /** Options without a zone and keys. */
         public Options(String mode, List<String> nulls, boolean preview) {
-            this(mode, nulls, preview, Optional.empty());
+            this(mode, nulls, preview, Optional.empty(), List.of());
         }
     }
 
@@ -177,6 +185,7 @@ public record Load(
             parts.add(Part.field("nulls", String.join(",", options.nulls())));
         }
         options.zone().ifPresent(zone -> parts.add(Part.field("zone", zone)));
+        options.by().forEach(key -> parts.add(Part.field("by", key)));
         if (options.preview()) {
             parts.add(Part.field("preview", "true"));
         }

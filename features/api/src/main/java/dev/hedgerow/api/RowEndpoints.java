@@ -25,6 +25,9 @@ public interface RowEndpoints {
      *      -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load
      * }</pre>
      *
+     * <p>In an open graph, the type of a table is a label, or {@code Source:TYPE:Target}, and the
+     * counts are by label.
+     *
      * <p>With NDJSON, the body contains the rows, and the fields are query parameters.
      *
      * <p>{@code mode} applies to rows without an {@code op}. With {@code merge}, the default,
@@ -197,6 +200,9 @@ public interface RowEndpoints {
      *     {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or
      *     packed as in the result of a query. Edges have {@code edge} in place of {@code type}, and
      *     in {@code from} and {@code to} a list with a column for each part of the key.
+     * @param by in an open graph, such as {@code Customer=mail}: the property that identifies the
+     *     nodes of a label, or parallel relationships of a type. A label that is no word needs
+     *     backticks.
      */
     record LoadForm(
             Optional<String> on,
@@ -212,5 +218,6 @@ public interface RowEndpoints {
             Optional<List<String>> edge,
             Optional<List<String>> rows,
             Optional<List<String>> columns,
+            Optional<List<String>> by,
             List<byte[]> file) {}
 }

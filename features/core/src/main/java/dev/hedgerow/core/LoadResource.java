@@ -10,6 +10,7 @@ import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.Times;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.WriteOutcome;
@@ -20,13 +21,18 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Loads the files of a form, or the rows of a stream, into a graph as one commit. */
 public final class LoadResource {
@@ -35,7 +41,8 @@ public final class LoadResource {
     private static final Set<String> FIELDS =
             Set.of(
                     "on", "message", "mode", "preview", "nulls", "zone", "node", "edge", "rows",
-                    "columns");
+                    "columns", "by");
+    private static final Pattern KEY = Pattern.compile("(?s)(?:`((?:[^`]++|``)++)`|([^=`]+))=(.+)");
     private static final long LOAD_BYTES_MAX = 64 << 20;
     private static final int LARGE_LOADS = 4;
     private static final int BUFFER_FACTOR = 4;
@@ -57,9 +64,21 @@ public final class LoadResource {
             String message,
             Optional<String> key,
             LoadRequest.Progress progress,
-            LoadRequest.Mode mode) {
+            LoadRequest.Mode mode,
+            Optional<LoadRequest.Tables> tables) {
         public Load {
             sources = List.copyOf(sources);
+        }
+
+        /** A load of rows as the graph stores them. */
+        public Load(
+                String branch,
+                List<RowSource> sources,
+                String message,
+                Optional<String> key,
+                LoadRequest.Progress progress,
+                LoadRequest.Mode mode) {
+            this(branch, sources, message, key, progress, mode, Optional.empty());
         }
     }
 
@@ -77,12 +96,16 @@ public final class LoadResource {
 
         List<RowSource> sources();
 
+        default Optional<LoadRequest.Tables> tables() {
+            return Optional.empty();
+        }
+
         @Override
         void close();
     }
 
     private Reply load(Call call, LoadInGraph request) {
-        Inputs inputs = call.sends("multipart/form-data") ? form(call) : stream(call);
+        Inputs inputs = call.sends("multipart/form-data") ? form(call, request) : stream(call);
         return Progress.reply(
                 call,
                 "written",
@@ -111,7 +134,8 @@ public final class LoadResource {
                         inputs.field("mode")
                                 .or(request::mode)
                                 .map(LoadResource::mode)
-                                .orElse(LoadRequest.Mode.MERGE));
+                                .orElse(LoadRequest.Mode.MERGE),
+                        inputs.tables());
         boolean preview = inputs.field("preview").map(LoadResource::bool).orElse(request.preview());
         WriteResult result =
                 preview ? preview(principal, graph, load) : load(principal, graph, load);
@@ -257,12 +281,16 @@ public final class LoadResource {
         var guard = new IdGuard(principal, graph, load.branch());
         return new LoadRequest(
                         load.branch(),
-                        guard.checked(load.sources(), load.mode()),
+                        // Tables have no ids.
+                        load.tables().isPresent()
+                                ? load.sources()
+                                : guard.checked(load.sources(), load.mode()),
                         load.message(),
                         principal.actor(),
                         once.commitKey(principal, load.key()),
                         progress)
-                .mode(load.mode());
+                .mode(load.mode())
+                .ofTables(load.tables());
     }
 
     private static LoadRequest.Mode mode(String word) {
@@ -306,17 +334,23 @@ public final class LoadResource {
         };
     }
 
-    private Inputs form(Call call) {
+    private Inputs form(Call call, LoadInGraph request) {
         Form form = call.form("file");
         try {
             for (String name : form.names()) {
                 if (!FIELDS.contains(name)) {
                     throw Call.invalid(
-                            "The form has no field '%s': fields are on, message, mode, preview, nulls, zone, node, edge, rows, columns, file"
+                            "The form has no field '%s': fields are on, message, mode, preview, nulls, zone, node, edge, rows, columns, by, file"
                                     .formatted(name));
                 }
             }
-            return new FormInputs(form);
+            String branch = Parameters.branch(form.field("on").or(request::on));
+            return new FormInputs(
+                    form,
+                    authorizer
+                            .commit(call.principal(), LOAD_ROWS, request.graph(), branch)
+                            .schema(branch)
+                            .isOpen());
         } catch (RuntimeException | Error e) {
             form.close();
             throw e;
@@ -329,9 +363,21 @@ public final class LoadResource {
         private final Form form;
         private final List<RowSource> sources = new ArrayList<>();
 
-        FormInputs(Form form) {
+        private final List<String> textFiles = new ArrayList<>();
+        private final Map<String, String> keys = new LinkedHashMap<>();
+        private final boolean hasLabels;
+        private final Times times;
 
+        FormInputs(Form form, boolean isOpen) {
             this.form = form;
+            hasLabels =
+                    isOpen && Stream.of("node", "edge", "columns").anyMatch(form.names()::contains);
+            times = hasLabels ? Times.OBJECTS : Times.TEXT;
+            if (hasLabels && form.names().contains("rows")) {
+                throw Call.invalid(
+                        "JSONL has the stored rows of an open graph, and a table has labels: load them one after the other");
+            }
+            form.fields("by").forEach(this::addKey);
             Optional<Set<String>> nulls = form.field("nulls").map(FormInputs::words);
             for (String text : form.fields("node")) {
                 table(CsvLayout.node(text), nulls);
@@ -345,12 +391,39 @@ public final class LoadResource {
             }
             for (String name : form.fields("columns")) {
                 Form.File file = file(name);
-                sources.add(JsonLines.ofColumns(file.open(), name, OptionalLong.of(file.bytes())));
+                sources.add(
+                        JsonLines.ofColumns(
+                                file.open(), name, OptionalLong.of(file.bytes()), times));
             }
             if (sources.isEmpty()) {
                 throw Call.invalid(
                         "A load needs at least one of 'node', 'edge', 'rows' and 'columns', and its file");
             }
+        }
+
+        private void addKey(String text) {
+            Matcher key = KEY.matcher(text);
+            if (!hasLabels) {
+                throw Call.invalid(
+                        "Only the tables of an open graph need a key, since a schema and stored rows have their own: leave '%.100s' out"
+                                .formatted(text));
+            }
+            if (!key.matches()
+                    || keys.put(
+                                    key.group(1) == null
+                                            ? key.group(2)
+                                            : key.group(1).replace("``", "`"),
+                                    key.group(3))
+                            != null) {
+                throw Call.invalid(
+                        "'%.100s' is not a key: expected one Label=property for each label or relationship type"
+                                .formatted(text));
+            }
+        }
+
+        @Override
+        public Optional<LoadRequest.Tables> tables() {
+            return Optional.of(new LoadRequest.Tables(keys, textFiles)).filter(_ -> hasLabels);
         }
 
         private static Set<String> words(String text) {
@@ -361,9 +434,12 @@ public final class LoadResource {
 
         private void table(CsvLayout mapping, Optional<Set<String>> nulls) {
             Form.File file = file(mapping.file().toString());
+            if (!Parquet.isNamed(file.name())) {
+                textFiles.add(mapping.file().toString());
+            }
             sources.add(
                     Parquet.isNamed(file.name())
-                            ? Parquet.of(mapping, file.onDisk().get())
+                            ? Parquet.of(mapping, file.onDisk().get(), times)
                             : Csv.of(
                                     nulls.map(mapping::withNullWords).orElse(mapping),
                                     file.open(),

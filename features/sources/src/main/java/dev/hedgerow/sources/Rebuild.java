@@ -272,7 +272,8 @@ final class Rebuild {
                                     SourceContext.ACTOR,
                                     Optional.empty(),
                                     (done, _) -> steps.progress().at(done, "rows"),
-                                    LoadRequest.Mode.SYNC))
+                                    LoadRequest.Mode.SYNC,
+                                    Optional.empty()))
                     .orThrow()
                     .commit();
         }

@@ -35,7 +35,8 @@ public final class JsonLines {
      * {@link dev.hedgerow.kernel.PackedColumn}. Edges have {@code edge} in place of {@code type},
      * and in {@code from} and {@code to} a list with a column for each part of the key.
      */
-    public static RowSource ofColumns(InputStream stream, String name, OptionalLong bytesTotal) {
-        return new ColumnLinesSource(new Input(stream, name, bytesTotal));
+    public static RowSource ofColumns(
+            InputStream stream, String name, OptionalLong bytesTotal, Times times) {
+        return new ColumnLinesSource(new Input(stream, name, bytesTotal), times);
     }
 }

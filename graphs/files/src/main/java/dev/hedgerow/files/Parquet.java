@@ -25,7 +25,7 @@ public final class Parquet {
      *     RowSource#next}; those of the memory
      */
     public static RowSource open(Path file, ResourceAccount memory) {
-        return new ParquetSource(file, file.toString(), memory, false);
+        return new ParquetSource(file, file.toString(), memory, Times.TEXT_IN_UTC);
     }
 
     /** Whether the name of a file is that of this format. */
@@ -41,7 +41,12 @@ public final class Parquet {
      * @param content has the bytes of the mapping's file
      */
     public static RowSource of(CsvLayout mapping, Path content) {
-        return new MappedParquetSource(mapping, content);
+        return of(mapping, content, Times.TEXT);
+    }
+
+    /** The same with another form of times. */
+    public static RowSource of(CsvLayout mapping, Path content, Times times) {
+        return new MappedParquetSource(mapping, content, times);
     }
 
     /**
@@ -49,7 +54,7 @@ public final class Parquet {
      * language.
      */
     public static Map<String, String> declaredTypes(Path file, ResourceAccount memory) {
-        try (var source = new ParquetSource(file, file.toString(), memory, false)) {
+        try (var source = new ParquetSource(file, file.toString(), memory, Times.TEXT_IN_UTC)) {
             return source.declaredTypes();
         }
     }

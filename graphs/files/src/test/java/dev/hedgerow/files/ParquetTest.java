@@ -132,7 +132,10 @@ class ParquetTest {
     void loadOfASmallFileCannotExpandWithoutLimit() throws IOException {
         try (RowSource source =
                 new MappedParquetSource(
-                        CsvLayout.node("N=n.parquet"), file("long-text.parquet"), 1 << 20)) {
+                        CsvLayout.node("N=n.parquet"),
+                        file("long-text.parquet"),
+                        Times.TEXT,
+                        1 << 20)) {
             assertThatThrownBy(() ->
                             Stream.generate(source::nextPart)
                                     .takeWhile(Optional::isPresent)

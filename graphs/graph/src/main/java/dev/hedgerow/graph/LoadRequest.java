@@ -5,8 +5,11 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.SchemaStep;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Inputs for one load, which is one commit.
@@ -14,6 +17,8 @@ import java.util.Optional;
  * @param sources read once, in order; the caller closes them
  * @param progress called about every thousand rows, on the loading thread
  * @param mode for rows that name no operation
+ * @param tables for an open graph whose sources have labels and relationship types, and not its
+ *     stored rows
  */
 public record LoadRequest(
         String branch,
@@ -22,7 +27,8 @@ public record LoadRequest(
         String actor,
         Optional<IdempotencyKey> idempotencyKey,
         Progress progress,
-        Mode mode) {
+        Mode mode,
+        Optional<Tables> tables) {
     public LoadRequest {
         sources = List.copyOf(sources);
     }
@@ -35,7 +41,15 @@ public record LoadRequest(
             String actor,
             Optional<IdempotencyKey> idempotencyKey,
             Progress progress) {
-        this(branch, sources, message, actor, idempotencyKey, progress, Mode.MERGE);
+        this(
+                branch,
+                sources,
+                message,
+                actor,
+                idempotencyKey,
+                progress,
+                Mode.MERGE,
+                Optional.empty());
     }
 
     /** A request without an idempotency key and without progress reports. */
@@ -45,11 +59,34 @@ public record LoadRequest(
 
     public LoadRequest mode(Mode requested) {
         return new LoadRequest(
-                branch, sources, message, actor, idempotencyKey, progress, requested);
+                branch, sources, message, actor, idempotencyKey, progress, requested, tables);
+    }
+
+    public LoadRequest ofTables(Optional<Tables> given) {
+        return new LoadRequest(
+                branch, sources, message, actor, idempotencyKey, progress, mode, given);
+    }
+
+    /**
+     * How the tables of a load name the entities of an open graph. A table of nodes has a label as
+     * its type, and one of relationships {@code Source:TYPE:Target}, or only {@code TYPE} after the
+     * nodes of one label. Its values are those of {@code OpenValues.ofCell}.
+     *
+     * @param keys by label or relationship type, the property that identifies an entity. For a
+     *     label, the default is that of its uniqueness constraint, or else {@code id}.
+     * @param textFiles the names of the sources that have only texts, whose types are inferred by
+     *     column
+     */
+    public record Tables(Map<String, String> keys, List<String> textFiles) {
+        public Tables {
+            keys = Collections.unmodifiableMap(new TreeMap<>(keys));
+            textFiles = List.copyOf(textFiles);
+        }
     }
 
     public LoadRequest withSources(List<RowSource> others) {
-        return new LoadRequest(branch, others, message, actor, idempotencyKey, progress, mode);
+        return new LoadRequest(
+                branch, others, message, actor, idempotencyKey, progress, mode, tables);
     }
 
     /** Receives the progress of a load. */

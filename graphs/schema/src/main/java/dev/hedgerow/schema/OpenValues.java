@@ -2,6 +2,7 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.schema.value.TaggedJson;
 import dev.hedgerow.schema.value.TupleConverter;
 import dev.hedgerow.store.TupleWriter;
 import java.nio.charset.StandardCharsets;
@@ -271,6 +272,15 @@ public final class OpenValues {
             }
         }
         return List.copyOf(list);
+    }
+
+    /**
+     * {@link #stored} for a raw value of a table, which can be tagged JSON. It rounds no decimal.
+     *
+     * @throws IllegalArgumentException that completes "The property cannot be …"
+     */
+    public static Object ofCell(Object raw) {
+        return TaggedJson.cell(raw);
     }
 
     private static Object single(Object value) {

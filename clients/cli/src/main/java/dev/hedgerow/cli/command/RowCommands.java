@@ -53,6 +53,7 @@ public final class RowCommands {
               hedgerow load shop --node Customer=customers.csv:name=full_name,_=internal_note
               hedgerow load shop --edge Ordered=orders.csv:from=customer,to=product
               hedgerow load shop --node Customer=today.csv --mode sync --preview
+              hedgerow load notes --edge Person:WROTE:Note=wrote.csv --by Person=mail
               hedgerow load shop export.jsonl
               hedgerow load shop exported-directory
 
@@ -61,6 +62,9 @@ public final class RowCommands {
 
     private static final String ZONE_HELP =
             "The zone of times without an offset, such as Europe/Berlin or UTC";
+
+    private static final String BY_HELP =
+            "In an open graph: the property that identifies a node, or a relationship of a type";
 
     private static final String NULL_HELP = "Treat this token as null in CSV files, such as NA";
 
@@ -102,6 +106,8 @@ public final class RowCommands {
                     boolean preview,
             @Option(names = "--null", paramLabel = "WORD", description = NULL_HELP)
                     List<String> nulls,
+            @Option(names = "--by", paramLabel = "LABEL=PROPERTY", description = BY_HELP)
+                    List<String> by,
             @Option(names = "--zone", paramLabel = "ZONE", description = ZONE_HELP)
                     Optional<String> zone,
             @Option(
@@ -124,7 +130,7 @@ public final class RowCommands {
                         orNone(files),
                         message.orElse(""),
                         key.orElse(null),
-                        new Load.Options(mode, orNone(nulls), preview, zone));
+                        new Load.Options(mode, orNone(nulls), preview, zone, orNone(by)));
         try (var folder = new TemporaryFolder()) {
             return load(graphAddress, load, errors, folder.path());
         }

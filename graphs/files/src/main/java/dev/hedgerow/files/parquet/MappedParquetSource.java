@@ -5,6 +5,7 @@ import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.Times;
 import dev.hedgerow.files.text.TablePlan;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -29,6 +30,7 @@ public final class MappedParquetSource extends BatchSource {
 
     private final CsvLayout mapping;
     private final Path content;
+    private final Times times;
     private final long bytes;
     private final long bytesFree;
     private @Nullable ParquetSource source;
@@ -36,14 +38,15 @@ public final class MappedParquetSource extends BatchSource {
     private long expanded;
     private boolean ended;
 
-    public MappedParquetSource(CsvLayout mapping, Path content) {
-        this(mapping, content, BYTES_FREE);
+    public MappedParquetSource(CsvLayout mapping, Path content, Times times) {
+        this(mapping, content, times, BYTES_FREE);
     }
 
     /**
      * @param bytesFree takes the place of {@link #BYTES_FREE}
      */
-    public MappedParquetSource(CsvLayout mapping, Path content, long bytesFree) {
+    public MappedParquetSource(CsvLayout mapping, Path content, Times times, long bytesFree) {
+        this.times = times;
         this.bytesFree = bytesFree;
         this.mapping = mapping;
         this.content = content;
@@ -61,7 +64,7 @@ public final class MappedParquetSource extends BatchSource {
             return Optional.empty();
         }
         if (source == null) {
-            source = new ParquetSource(content, name(), ResourceAccount.current(), true);
+            source = new ParquetSource(content, name(), ResourceAccount.current(), times);
             var place = new SourceLocation(name(), 0);
             switch (TablePlan.of(mapping, source.columnNames(), place, _ -> true)) {
                 case TablePlan.Made(TablePlan made) -> plan = made;

@@ -5,6 +5,7 @@ import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.Times;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -61,9 +62,8 @@ public final class ParquetSource extends BatchSource {
 
     /**
      * @param file the name that the user knows
-     * @param isExact see {@link Parquet#of}
      */
-    public ParquetSource(Path path, String file, ResourceAccount memory, boolean isExact) {
+    public ParquetSource(Path path, String file, ResourceAccount memory, Times times) {
         this.file = file;
         this.memory = memory;
         try {
@@ -74,7 +74,7 @@ public final class ParquetSource extends BatchSource {
         try {
             bytes = channel.size();
             footer = readFooter();
-            schema = Field.root(footer.getSchema(), isExact);
+            schema = Field.root(footer.getSchema(), times);
             physical =
                     new MessageType(
                             "row", schema.children().stream().map(Field::physical).toList());

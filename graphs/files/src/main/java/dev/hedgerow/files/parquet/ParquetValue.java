@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -57,7 +58,7 @@ final class ParquetValue {
             return number -> scale == 0 ? (Object) number : BigDecimal.valueOf(number, scale);
         }
         if (logical.isSetDATE() || field.is(ConvertedType.DATE)) {
-            return days -> LocalDate.ofEpochDay(days).toString();
+            return days -> field.time(LocalDate.ofEpochDay(days), Object::toString);
         }
         if (logical.isSetTIMESTAMP()
                 || field.is(ConvertedType.TIMESTAMP_MILLIS, ConvertedType.TIMESTAMP_MICROS)) {
@@ -65,16 +66,20 @@ final class ParquetValue {
                     logical.isSetTIMESTAMP() ? unit(logical.getTIMESTAMP().getUnit()) : unit(field);
             return isLocalTime(field)
                     ? time ->
-                            DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
-                                    Instant.EPOCH.plus(time, unit).atOffset(ZoneOffset.UTC))
-                    : time -> Instant.EPOCH.plus(time, unit).toString();
+                            field.time(
+                                    LocalDateTime.ofInstant(
+                                            Instant.EPOCH.plus(time, unit), ZoneOffset.UTC),
+                                    DateTimeFormatter.ISO_LOCAL_DATE_TIME::format)
+                    : time -> field.time(Instant.EPOCH.plus(time, unit), Object::toString);
         }
         if (logical.isSetTIME() || field.is(ConvertedType.TIME_MILLIS, ConvertedType.TIME_MICROS)) {
             ChronoUnit unit = logical.isSetTIME() ? unit(logical.getTIME().getUnit()) : unit(field);
             return time ->
                     Duration.of(time, unit).equals(Duration.ofDays(1))
                             ? "24:00"
-                            : LocalTime.ofNanoOfDay(Duration.of(time, unit).toNanos()).toString();
+                            : field.time(
+                                    LocalTime.ofNanoOfDay(Duration.of(time, unit).toNanos()),
+                                    Object::toString);
         }
         return number -> number;
     }
@@ -83,7 +88,7 @@ final class ParquetValue {
     static Function<byte[], Object> ofBytes(Field field) {
         LogicalType logical = field.logical();
         if (field.element().getType() == Type.INT96) {
-            return ParquetValue::impalaTimestamp;
+            return bytes -> field.time(impalaTimestamp(bytes), Object::toString);
         }
         if (isString(field)) {
             return ParquetValue::text;
@@ -303,10 +308,10 @@ final class ParquetValue {
         }
     }
 
-    private static Object impalaTimestamp(byte[] bytes) {
+    private static Instant impalaTimestamp(byte[] bytes) {
         long nanos = little(bytes).getLong();
         long day = little(bytes).getInt(Long.BYTES);
-        return Instant.EPOCH.plus(day - JULIAN_EPOCH, ChronoUnit.DAYS).plusNanos(nanos).toString();
+        return Instant.EPOCH.plus(day - JULIAN_EPOCH, ChronoUnit.DAYS).plusNanos(nanos);
     }
 
     /** Months, days and milliseconds as a duration of ISO 8601. */

@@ -6,6 +6,7 @@ import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.files.Times;
 import dev.hedgerow.kernel.PackedColumn;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
@@ -34,11 +35,13 @@ public final class ColumnLinesSource extends BatchSource {
     private static final int NANOS_PER_MICRO = 1_000;
 
     private final Input input;
+    private final Times times;
     private final Lines lines;
     private long count;
     private boolean isBroken;
 
-    public ColumnLinesSource(Input input) {
+    public ColumnLinesSource(Input input, Times times) {
+        this.times = times;
         this.input = input;
         this.lines = new Lines(input, JsonLines.MAX_LINE_BYTES);
     }
@@ -108,7 +111,7 @@ public final class ColumnLinesSource extends BatchSource {
                 isOfEdges ? end("to", json.get("to"), rows) : List.of());
     }
 
-    private static List<RawVector> end(String name, @Nullable Object json, int rows) {
+    private List<RawVector> end(String name, @Nullable Object json, int rows) {
         if (!(json instanceof List<?> key) || key.isEmpty()) {
             throw new IllegalArgumentException(
                     "'%s' is a list with a column for each part of the key".formatted(name));
@@ -116,7 +119,7 @@ public final class ColumnLinesSource extends BatchSource {
         return key.stream().map(column -> vector(name, column, rows)).toList();
     }
 
-    private static RawVector vector(String name, @Nullable Object json, int rows) {
+    private RawVector vector(String name, @Nullable Object json, int rows) {
         var vector = RawVector.withRoom(name, rows, 0);
         if (json instanceof List<?> values && values.size() == rows) {
             values.forEach(vector::add);
@@ -132,7 +135,7 @@ public final class ColumnLinesSource extends BatchSource {
         return vector;
     }
 
-    private static void add(PackedColumn packed, int row, RawVector vector) {
+    private void add(PackedColumn packed, int row, RawVector vector) {
         if (packed.isNull(row)) {
             vector.addNull();
         } else if (packed.type() == PackedColumn.Type.INTEGER) {
@@ -141,6 +144,8 @@ public final class ColumnLinesSource extends BatchSource {
             vector.addReal(Double.longBitsToDouble(packed.number(row)));
         } else if (packed.type() == PackedColumn.Type.DATE) {
             vector.addDate(packed.number(row));
+        } else if (times == Times.OBJECTS) {
+            vector.add(packed.value(row));
         } else if (packed.type() == PackedColumn.Type.MICROS && packed.hasZone()) {
             vector.addInstant(packed.number(row));
         } else if (packed.hasZone() && packed.number(row) % NANOS_PER_MICRO == 0) {

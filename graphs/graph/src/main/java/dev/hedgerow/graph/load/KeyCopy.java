@@ -100,7 +100,8 @@ public final class KeyCopy {
                                         steps ->
                                                 progress.at(
                                                         (total + Math.min(steps, total)) / 2,
-                                                        total)),
+                                                        total),
+                                        _ -> {}),
                                 problems)) {
             for (Copy copy : copies.values()) {
                 for (Entry entry : stored.scan(space -> space.rows(copy.before()))) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +66,14 @@ final class LoadWriter implements AutoCloseable {
      * @param unread the rows that are not among the sorted ones, because their key is unknown
      * @param progress gets the number of steps: one for each row, and one more for a new or deleted
      *     edge
+     * @param deleted gets the values of each deleted row
      */
-    record Input(Places places, Optional<String> sync, UnreadRows unread, LongConsumer progress) {}
+    record Input(
+            Places places,
+            Optional<String> sync,
+            UnreadRows unread,
+            LongConsumer progress,
+            Consumer<Map<Integer, Object>> deleted) {}
 
     /**
      * @param target receives the changes
@@ -167,6 +174,7 @@ final class LoadWriter implements AutoCloseable {
             if (!isNew) {
                 Map<Integer, Object> before = type.decode(found.before().get().value());
                 puts.derived(found.row(), Change.Kind.DELETED, before, null);
+                input.deleted().accept(before);
                 retire(found.row(), before, null);
             }
             return Change.Kind.DELETED;

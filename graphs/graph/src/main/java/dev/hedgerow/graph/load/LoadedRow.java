@@ -143,8 +143,11 @@ public final class LoadedRow {
 
     /** The value for a stored row that a load deletes. */
     static LoadedRow deleted(LoadedType type, byte[] key, byte[] place) {
-        return new LoadedRow(
-                type, key, value(PRESENT | GOES, place, Optional.empty(), BranchOverlay.TOMBSTONE));
+        return new LoadedRow(type, key, deletion(place));
+    }
+
+    static byte[] deletion(byte[] place) {
+        return value(PRESENT | GOES, place, Optional.empty(), BranchOverlay.TOMBSTONE);
     }
 
     /** The result of a merge for a row, in its stored form; empty if it is deleted. */

@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.ArrayList;
@@ -180,18 +181,29 @@ final class LoadedRows implements AutoCloseable {
         KeyedBytes next = loaded.peek();
         while (next != null && Arrays.equals(next.key(), row.key())) {
             String place = LoadedRow.read(row.type(), next).place();
-            violations.add(repeated(place, row.place(), rowMapper.key(row.ref())));
+            violations.add(repeated(place, row.place(), rowMapper.key(row.ref()), name(row)));
             repeats = true;
             loaded.next();
             next = loaded.peek();
         }
     }
 
+    /** The id of an open graph's row can be derived from its unique values, which then say more. */
+    private String name(LoadedRow row) {
+        TypeRowCodec codec = row.type().rows();
+        return Optional.of(row)
+                .filter(_ -> codec.isOpen() && !row.goes() && !row.isRefused() && !row.isPart())
+                .map(_ -> OpenRow.of(codec.decode(row.row())))
+                .filter(open -> !open.identity().isEmpty())
+                .map(OpenRow::caption)
+                .orElseGet(() -> rowMapper.key(row.ref()).toString());
+    }
+
     /** Reports two rows of a load for the same node or edge. */
-    private static Violation repeated(String place, String first, EntityKey key) {
+    private static Violation repeated(String place, String first, EntityKey key, String name) {
         return new Violation(
                 place,
-                "%s is already in %s".formatted(key, first),
+                "%s is already in %s".formatted(name, first),
                 key instanceof EntityKey.EdgeKey
                         ? "keep one of the rows; @key or @multi in the schema allows parallel edges"
                         : "keep one of the rows");

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.load;
 
+import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
@@ -37,6 +38,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Store.Outcome;
@@ -46,9 +48,12 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the rows of files into a branch as one commit. A small load is an ordinary transaction. A
@@ -59,6 +64,10 @@ import java.util.OptionalLong;
  *
  * <p>A load with an invalid row, small or large, goes through the same checks in key order without
  * writing, so that one answer has all its problems.
+ *
+ * <p>The {@linkplain TableLoad tables of an open graph} become rows by a join with one state of the
+ * branch. A small load commits them if that is still the head, and else takes the lock of a large
+ * one.
  */
 public final class Loader {
     /** The maximum number of listed invalid lines. */
@@ -67,6 +76,7 @@ public final class Loader {
     /** Sources can be read only once, so this many rows are kept for a second attempt. */
     private static final int KEPT_ROWS = 20_000;
 
+    private static final int TABLE_ATTEMPTS = 3;
     private static final int PROGRESS_ROWS = 1_000;
 
     /** The caller reserves memory as the progress grows, and a few rows can be large. */
@@ -91,7 +101,10 @@ public final class Loader {
             try {
                 return write(input);
             } catch (Committer.SchemaChanged moved) {
-                if (!mayRepeat || input.large || input.count > KEPT_ROWS) {
+                if (!mayRepeat
+                        || input.large
+                        || input.count > KEPT_ROWS
+                        || input.tables.isPresent()) {
                     throw schemaChanged();
                 }
                 rows = input.kept;
@@ -130,7 +143,53 @@ public final class Loader {
         if (!violations.isEmpty()) {
             return input.statement.isPresent() ? violations.rejected() : trial(input);
         }
-        return input.large ? commitLarge(input) : commit(input);
+        if (input.tables.isEmpty()) {
+            return input.large ? commitLarge(input) : commit(input);
+        }
+        WriteOutcome outcome =
+                (input.large ? Optional.<WriteOutcome>empty() : commitTables(input))
+                        .orElseGet(() -> commitLarge(input));
+        // The rows of a repeated insert exist already.
+        return input.request
+                .idempotencyKey()
+                .filter(_ -> outcome instanceof WriteOutcome.Rejected)
+                .<WriteOutcome>flatMap(key -> replay(key, input.digest()))
+                .orElse(outcome);
+    }
+
+    /**
+     * Empty if the changes are too large for a transaction, or if other commits keep coming first.
+     */
+    private Optional<WriteOutcome> commitTables(Input input) {
+        for (int attempt = 0; attempt < TABLE_ATTEMPTS; attempt++) {
+            var changes =
+                    new RowValidator(input.rowMapper, input.ids, Optional.empty(), VIOLATIONS_MAX);
+            long bytesMax = graphContext.loads().transactionBytes();
+            WriteOutcome tried =
+                    trial(
+                            input,
+                            (ref, _, _, change) -> {
+                                // The transaction retires the ids itself.
+                                if (changes.bytes() <= bytesMax
+                                        && input.rowMapper.of(ref).isOpen()) {
+                                    changes.add(change.get());
+                                }
+                            });
+            if (!(tried instanceof Committed(CommitTimestamp head, Counts counts, _))) {
+                return Optional.of(tried);
+            }
+            if (changes.bytes() > bytesMax) {
+                break;
+            }
+            WriteOutcome outcome =
+                    committer.commit(
+                            input.commit(Optional.of(head), Optional.of(counts)),
+                            deletionsFirst(changes.rows()));
+            if (!(outcome instanceof WriteOutcome.Conflict)) {
+                return Optional.of(outcome);
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -139,7 +198,10 @@ public final class Loader {
      * @param statement its text, as in {@link Statement}
      */
     public Optional<Committed> replay(IdempotencyKey key, String branch, String statement) {
-        byte[] digest = IdempotencyRecord.digestOfStatement(branch, statement);
+        return replay(key, IdempotencyRecord.digestOfStatement(branch, statement));
+    }
+
+    private Optional<Committed> replay(IdempotencyKey key, byte[] digest) {
         try {
             Outcome<Committed> outcome =
                     graphContext
@@ -202,12 +264,13 @@ public final class Loader {
                                 input,
                                 violations)) {
             check(open.branch(), open.branch(), input);
-            writer.write(input.sorter.sorted());
+            writer.write(input.sorted(open.layers(), violations));
             return isInvalid
                     ? violations.rejected()
                     : refusal(writer, open.layers(), violations)
                             .orElseGet(() ->
-                                    new Committed(open.layers().head(), writer.counts(), false));
+                                    new Committed(
+                                            open.layers().head(), input.counts(writer), false));
         }
     }
 
@@ -235,6 +298,7 @@ public final class Loader {
         private final RowValidator typing;
         private final RowIdentities identities;
         private final ExternalSorter sorter;
+        private final Optional<TableLoad> tables;
         private final MessageDigest digest = IdempotencyRecord.newDigest();
 
         private final List<Row> kept = new ArrayList<>();
@@ -245,6 +309,11 @@ public final class Loader {
         private final List<RowBatch> held = new ArrayList<>();
 
         private long heldBytes;
+
+        /** Of the last join of the tables. */
+        private Optional<JoinedRows> joined = Optional.empty();
+
+        private byte @Nullable [] digested;
         private long edges;
         private OptionalLong epoch = OptionalLong.empty();
         private long count;
@@ -268,12 +337,54 @@ public final class Loader {
 
             String mode = request.mode() == LoadRequest.Mode.MERGE ? "" : " " + request.mode();
             IdempotencyRecord.update(digest, "load " + request.branch() + mode);
+            request.tables().ifPresent(each -> IdempotencyRecord.update(digest, each));
+            tables =
+                    request.tables()
+                            .map(each ->
+                                    new TableLoad(
+                                            each,
+                                            rowMapper,
+                                            graphContext.loads(),
+                                            typing.violations()));
         }
 
         void read() {
             request.sources().forEach(this::read);
             addHeld();
+            tables.ifPresent(each -> each.finish(request.mode(), !large));
             progress();
+        }
+
+        /** The rows in the form of {@link LoadedRow}. */
+        Iterator<KeyedBytes> sorted(BranchOverlay branch, Violations violations) {
+            joined.ifPresent(JoinedRows::close);
+            joined =
+                    tables.map(each ->
+                            new JoinedRows(
+                                    each,
+                                    graphContext,
+                                    rowMapper,
+                                    branch,
+                                    request.mode(),
+                                    places,
+                                    violations));
+            return joined.map(JoinedRows::sorted).orElseGet(sorter::sorted);
+        }
+
+        /** The changes by type, or for tables by label. */
+        Counts counts(LoadWriter writer) {
+            return joined.map(JoinedRows::counts).orElseGet(writer::counts);
+        }
+
+        void deleted(Map<Integer, Object> row) {
+            joined.ifPresent(rows -> rows.count(OpenRow.of(row), Change.Kind.DELETED));
+        }
+
+        byte[] digest() {
+            if (digested == null) {
+                digested = digest.digest();
+            }
+            return digested;
         }
 
         private void read(RowSource source) {
@@ -283,6 +394,7 @@ public final class Loader {
                 switch (part.get()) {
                     case Row row -> {
                         hasBadRow |= row instanceof Row.BadRow;
+                        tables.ifPresent(TableLoad::addUnread);
                         read(row);
                     }
                     case RowBatch batch -> {
@@ -318,7 +430,8 @@ public final class Loader {
             count += batch.size();
             edges += batch.isOfEdges() ? batch.size() : 0;
             progress();
-            held.add(batch);
+            tables.ifPresentOrElse(
+                    each -> each.add(batch, places.number(batch.file())), () -> held.add(batch));
             heldBytes += RowValidator.bytes(batch);
             large = large || typing.bytes() + heldBytes > graphContext.loads().transactionBytes();
             if (large) {
@@ -395,15 +508,19 @@ public final class Loader {
 
         /** The source location for rows that a sync deletes; empty in other modes. */
         Optional<String> sync() {
-            return request.mode() == LoadRequest.Mode.SYNC
+            return request.mode() == LoadRequest.Mode.SYNC && tables.isEmpty()
                     ? request.sources().stream().findFirst().map(source -> source.name() + ":1")
                     : Optional.empty();
         }
 
         CommitRequest commit() {
+            return commit(Optional.empty(), Optional.empty());
+        }
+
+        CommitRequest commit(Optional<CommitTimestamp> ifHead, Optional<Counts> counts) {
             return new CommitRequest(
                     request.branch(),
-                    Optional.empty(),
+                    ifHead,
                     request.message(),
                     request.actor(),
                     request.idempotencyKey(),
@@ -411,15 +528,18 @@ public final class Loader {
                             .map(each ->
                                     IdempotencyRecord.digestOfStatement(
                                             request.branch(), each.text()))
-                            .orElseGet(digest::digest),
+                            .orElseGet(this::digest),
                     TransactionOptions.TIMEOUT_MAX,
                     statement.map(Statement::reads),
-                    epoch);
+                    epoch,
+                    counts);
         }
 
         @Override
         public void close() {
             sorter.close();
+            tables.ifPresent(TableLoad::close);
+            joined.ifPresent(JoinedRows::close);
         }
     }
 
@@ -462,7 +582,11 @@ public final class Loader {
                 graphContext.rows(open.branch()),
                 graphContext.loads(),
                 new LoadWriter.Input(
-                        input.places, input.sync(), input.typing.unread(), input::written),
+                        input.places,
+                        input.sync(),
+                        input.typing.unread(),
+                        input::written,
+                        input::deleted),
                 violations);
     }
 
@@ -486,7 +610,7 @@ public final class Loader {
                 var writer =
                         writer(BulkLoadSink.of(load, open.layers()), open, input, violations)) {
             check(open.branch(), branch, input);
-            writer.write(input.sorter.sorted());
+            writer.write(input.sorted(open.layers(), violations));
             Optional<WriteOutcome> refusal = refusal(writer, open.layers(), violations);
             if (refusal.isPresent()) {
                 return outdated(branch, input).orElse(refusal.get());
@@ -533,7 +657,7 @@ public final class Loader {
             BulkLoad load, LoadWriter writer, BranchRecord branch, Input input) {
         CommitRequest commit = input.commit();
         var options = graphContext.options(commit.idempotencyKey()).withTimeout(commit.timeout());
-        Counts counts = writer.counts();
+        Counts counts = input.counts(writer);
         Outcome<Optional<CommitTimestamp>> outcome =
                 graphContext
                         .store()

@@ -76,6 +76,11 @@ public final class BranchKeys {
         return range("e", type);
     }
 
+    /** The edges between two nodes whose own keys begin with a value. */
+    public KeyRange between(int type, Tuple from, Tuple to, Object first) {
+        return range("e", type, from, to, first);
+    }
+
     public KeyRange outgoing(int type, Tuple from) {
         return range("e", type, from);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -15,6 +16,7 @@ import java.util.OptionalLong;
  * @param digest of the whole request, by which a reused idempotency key is found out
  * @param reads what the rows were computed from
  * @param epoch of the version on which a statement has computed the rows as changes
+ * @param counts what the outcome reports, in place of the counts by stored type
  */
 public record CommitRequest(
         String branch,
@@ -25,7 +27,8 @@ public record CommitRequest(
         byte[] digest,
         Duration timeout,
         Optional<ReadSet> reads,
-        OptionalLong epoch) {
+        OptionalLong epoch,
+        Optional<Counts> counts) {
     static final int MESSAGE_MAX = 4_096;
     static final int ACTOR_MAX = 256;
 

@@ -225,8 +225,10 @@ public final class Committer {
                 counts.total() > 0
                         ? Optional.empty()
                         : Optional.of(BranchOverlay.snapshot(graphContext, branch, tx).head());
-        tx.setIdempotentResult(new IdempotencyRecord(request.digest(), counts, unchanged).encode());
-        return new Result(counts, unchanged);
+        Counts reported = request.counts().orElse(counts);
+        tx.setIdempotentResult(
+                new IdempotencyRecord(request.digest(), reported, unchanged).encode());
+        return new Result(reported, unchanged);
     }
 
     private Premises checkReads(

@@ -45,7 +45,8 @@ public final class Writer {
                         digest,
                         WRITE_TIMEOUT,
                         request.statement().map(Statement::reads),
-                        OptionalLong.empty());
+                        OptionalLong.empty(),
+                        Optional.empty());
         for (int attempt = 0; attempt < SCHEMA_ATTEMPTS; attempt++) {
             try {
                 return committer.commit(commit, typed(request));

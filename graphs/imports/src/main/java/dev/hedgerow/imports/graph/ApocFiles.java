@@ -4,6 +4,7 @@ import dev.hedgerow.files.GraphMl;
 import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.imports.format.GraphColumn;
+import dev.hedgerow.schema.TextValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -152,7 +153,7 @@ public final class ApocFiles {
             return Double.valueOf(text);
         }
         return column.type().equals("json") || text.startsWith("{\"crs\"")
-                ? PropertyValues.guessed(text)
+                ? TextValues.guessed(text)
                 : column.value(text);
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.imports.graph;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.schema.TextValues;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +49,7 @@ public final class EdgeLists {
                             id.substring(0, scope),
                             Map.of(
                                     "id",
-                                    PropertyValues.guessed(text) instanceof Long number
+                                    TextValues.guessed(text) instanceof Long number
                                             ? number
                                             : text)));
         });
@@ -69,7 +70,7 @@ public final class EdgeLists {
                 dictionary < 0 ? new HashMap<>() : dictionary(text.substring(dictionary));
         for (int i = 2; i < fields.size(); i++) {
             properties.put(
-                    i == 2 ? "weight" : "column_" + (i + 1), PropertyValues.guessed(fields.get(i)));
+                    i == 2 ? "weight" : "column_" + (i + 1), TextValues.guessed(fields.get(i)));
         }
         sink.relationship(
                 GraphSink.scoped(isBipartite ? "Left" : GraphSink.NODE, fields.get(0)),

@@ -4,6 +4,7 @@ import dev.hedgerow.files.Compression;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.schema.TextValues;
 import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.util.ArrayList;
@@ -264,7 +265,7 @@ public final class KuzuExport {
         try {
             return switch (type.family()) {
                 case "INT", "SERIAL" ->
-                        PropertyValues.guessed(text) instanceof Long number
+                        TextValues.guessed(text) instanceof Long number
                                 ? (Object) number
                                 : new BigInteger(text.substring(0, Math.min(text.length(), 41)));
                 case "DECIMAL" -> PropertyValues.decimal(text);
@@ -275,7 +276,7 @@ public final class KuzuExport {
                                 .filter(word -> word.matches("(?i)true|false"))
                                 .map(Boolean::valueOf)
                                 .orElseThrow(NumberFormatException::new);
-                case "DATE", "TIMESTAMP" -> PropertyValues.temporal(text);
+                case "DATE", "TIMESTAMP" -> TextValues.temporal(text);
                 default -> text;
             };
         } catch (NumberFormatException | DateTimeException e) {

@@ -1,38 +1,24 @@
 package dev.hedgerow.imports.graph;
 
-import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.TextValues;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.Temporal;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the values of files those that an open graph stores. */
 final class PropertyValues {
-    private static final int DIGITS_MAX = 19;
-    private static final Pattern FLOAT =
-            Pattern.compile("-?(0|[1-9][0-9]{0,40})(\\.[0-9]{1,60})?([eE][-+]?[0-9]{1,3})?");
-    private static final Pattern DAY = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}.{0,80}");
-    private static final Pattern OFFSET = Pattern.compile("(:[0-9.]+[-+][0-9]{2})([0-9]{2})?$");
-
     private PropertyValues() {}
 
     /** Maps, and lists that are not of one type, become their JSON text. */
@@ -103,65 +89,9 @@ final class PropertyValues {
                 : all.stream().map(String::valueOf).toList();
     }
 
-    /**
-     * The value that a text shows: a number, a boolean, a date or time in ISO 8601, JSON, or else
-     * itself.
-     */
-    static Object guessed(String text) {
-        try {
-            if (isInteger(text)) {
-                return Long.valueOf(text);
-            }
-            if (FLOAT.matcher(text).matches() && !text.matches("-?[0-9]+")) {
-                return Double.valueOf(text);
-            }
-            if (DAY.matcher(text).matches()) {
-                return temporal(text);
-            }
-        } catch (NumberFormatException | DateTimeException _) {
-            return text;
-        }
-        if (text.equals("true") || text.equals("false")) {
-            return Boolean.valueOf(text);
-        }
-        return text.startsWith("[") || text.startsWith("{\"crs\"")
-                ? JsonTree.parse(text).map(JsonTree::root).orElse(text)
-                : text;
-    }
-
-    /** Whether the text is {@code 0|-?[1-9][0-9]{0,18}}. */
-    private static boolean isInteger(String text) {
-        int first = text.startsWith("-") ? 1 : 0;
-        if (text.length() == first
-                || text.length() - first > DIGITS_MAX
-                || text.charAt(first) == '0') {
-            return text.equals("0");
-        }
-        for (int i = first; i < text.length(); i++) {
-            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Parsing takes quadratic time, so a long one is a float at once. */
     static Number decimal(String text) {
         return text.length() > 100 ? (Number) Double.valueOf(text) : new BigDecimal(text);
-    }
-
-    /** Also with a space before the time, and with an offset that has no colon or minutes. */
-    static Temporal temporal(String text) {
-        if (text.length() <= "0000-00-00".length()) {
-            return LocalDate.parse(text);
-        }
-        String iso =
-                OFFSET.matcher(text.replace(' ', 'T'))
-                        .replaceFirst(found ->
-                                found.group(1) + ":" + Objects.toString(found.group(2), "00"));
-        return (Temporal)
-                DateTimeFormatter.ISO_DATE_TIME.parseBest(
-                        iso, ZonedDateTime::from, LocalDateTime::from);
     }
 
     /**
@@ -169,27 +99,19 @@ final class PropertyValues {
      * string.
      */
     static final class Columns {
-        private final Map<Integer, Class<?>> types = new HashMap<>();
+        private final Map<Integer, TextValues.Column> types = new HashMap<>();
 
         void observe(List<? extends @Nullable String> fields) {
             for (int i = 0; i < fields.size(); i++) {
                 String text = fields.get(i);
-                if (text != null && !text.isEmpty() && types.get(i) != String.class) {
-                    Object value = guessed(text);
-                    types.merge(
-                            i,
-                            value instanceof List ? List.class : value.getClass(),
-                            (one, other) ->
-                                    one.equals(other)
-                                                    || Set.of(one, other)
-                                                            .equals(
-                                                                    Set.of(
-                                                                            Long.class,
-                                                                            Double.class))
-                                            ? one
-                                            : String.class);
+                if (text != null && !text.isEmpty()) {
+                    type(i).observe(text);
                 }
             }
+        }
+
+        private TextValues.Column type(int column) {
+            return types.computeIfAbsent(column, _ -> new TextValues.Column());
         }
 
         /** The properties in some fields of a record. An empty field is none. */
@@ -201,9 +123,7 @@ final class PropertyValues {
             for (int i = 0; i < fields.size(); i++) {
                 String text = fields.get(i);
                 if (text != null && !text.isEmpty() && isWanted.test(i)) {
-                    properties.put(
-                            Objects.toString(header.get(i), ""),
-                            types.get(i) == String.class ? text : guessed(text));
+                    properties.put(Objects.toString(header.get(i), ""), type(i).value(text));
                 }
             }
             return properties;

@@ -3,6 +3,7 @@ package dev.hedgerow.imports.graph;
 import com.apicatalog.rdf.api.RdfQuadConsumer;
 import com.apicatalog.rdf.nquads.NQuadsReader;
 import com.apicatalog.rdf.nquads.NQuadsReaderException;
+import dev.hedgerow.schema.TextValues;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.DateTimeException;
@@ -111,7 +112,7 @@ public final class Triples {
                 case "double", "float" -> Double.valueOf(text.replace("INF", "Infinity"));
                 case "boolean" ->
                         text.matches("true|1|false|0") ? (Object) text.matches("true|1") : text;
-                case "date", "dateTime" -> PropertyValues.temporal(text);
+                case "date", "dateTime" -> TextValues.temporal(text);
                 default -> text;
             };
         } catch (NumberFormatException | DateTimeException _) {

@@ -30,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaggedJson {
     private static final long SAFE_MAX = 1L << 53;
+    private static final int DECIMAL_MAX = 1_000;
+
+    /** A decimal with at most so many digits reads back equal from a double. */
+    private static final int FLOAT_DIGITS = 15;
+
     private static final Map<Long, Integer> DIMENSIONS =
             Map.of(4326L, 2, 4979L, 3, 7203L, 2, 9157L, 3);
 
@@ -103,6 +108,59 @@ public final class TaggedJson {
             }
         }
         return new ParseResult.Good(OpenValues.ByName.of(properties));
+    }
+
+    /**
+     * The stored form of one value of a table. A decimal, also as {@code {"$decimal": "1.5"}}, is
+     * an integer if it has no fraction, and else the float that reads back equal.
+     *
+     * @throws IllegalArgumentException that completes "The property cannot be …"
+     */
+    public static Object cell(Object raw) {
+        try {
+            return OpenValues.stored(value(exact(raw)));
+        } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "an invalid value (%.200s)".formatted(e.getMessage()), e);
+        }
+    }
+
+    private static @Nullable Object exact(@Nullable Object raw) {
+        return switch (raw) {
+            case Map<?, ?> map
+                    when map.size() == 1
+                            && map.get("$decimal") instanceof String text
+                            && text.length() <= DECIMAL_MAX -> {
+                var number = new BigDecimal(text);
+                yield exact(number.scale() == 0 ? number.toBigInteger() : number);
+            }
+            case BigInteger number when number.bitLength() >= Long.SIZE ->
+                    throw new IllegalArgumentException(
+                            "the decimal %.60s, because an open graph has integers of 64 bits"
+                                    .formatted(number));
+            case BigDecimal number
+                    when !Double.isFinite(number.doubleValue())
+                            || (number.precision() > FLOAT_DIGITS
+                                    && BigDecimal.valueOf(number.doubleValue()).compareTo(number)
+                                            != 0) ->
+                    throw new IllegalArgumentException(
+                            "the decimal %.60s, because an open graph would round it to a float"
+                                    .formatted(number));
+            case RealList reals -> reals;
+            case List<?> list -> {
+                List<?> all = list.stream().map(TaggedJson::exact).map(TaggedJson::value).toList();
+                // Integers beside floats become floats.
+                yield all.stream().anyMatch(Double.class::isInstance)
+                        ? all.stream()
+                                .map(each ->
+                                        each instanceof Long number
+                                                ? exact(BigDecimal.valueOf(number))
+                                                : each)
+                                .toList()
+                        : all;
+            }
+            case null, default -> raw;
+        };
     }
 
     private static Object value(@Nullable Object raw) {

@@ -1,0 +1,219 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.RowCheck;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Tuple;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored rows that {@link TableLoad} change in one state of a branch, and their counts by
+ * label.
+ */
+final class JoinedRows implements AutoCloseable {
+    /**
+     * The validator estimates a row at up to four times its size, so a smaller one is surely valid.
+     */
+    private static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
+
+    final TableLoad tables;
+    final BranchOverlay branch;
+    final LoadRequest.Mode mode;
+    final TypeRowCodec nodes;
+    final TypeRowCodec relationships;
+
+    private final RowMapper rowMapper;
+    private final Places places;
+    private final Violations violations;
+    private final LoadRequest.Limits limits;
+    private final ExternalSorter rows;
+    private final Ids ids;
+    private final OpenRow.DerivedIds derived;
+    private final String incarnation;
+    private final boolean hasRetired;
+    private final Counts.Tally counts = new Counts.Tally();
+
+    JoinedRows(
+            TableLoad tables,
+            GraphContext context,
+            RowMapper rowMapper,
+            BranchOverlay branch,
+            LoadRequest.Mode mode,
+            Places places,
+            Violations violations) {
+        this.tables = tables;
+        this.rowMapper = rowMapper;
+        this.branch = branch;
+        this.mode = mode;
+        this.places = places;
+        this.violations = violations;
+        limits = context.loads();
+        nodes = rowMapper.of(rowMapper.schema().node(OpenRow.NODE).orElseThrow());
+        relationships = rowMapper.of(rowMapper.schema().edges().getFirst());
+        hasRetired = branch.count(rowMapper.schema().node(OpenRow.RETIRED).orElseThrow()) > 0;
+        ids = new Ids(context.environment());
+        derived = new OpenRow.DerivedIds(rowMapper.schema());
+        incarnation = OpenRow.newIncarnation(ids);
+        rows = newSorter();
+    }
+
+    ExternalSorter newSorter() {
+        return new ExternalSorter(limits.folder(), limits.partBytes());
+    }
+
+    /** Runs the joins, and returns the rows in the form of {@link LoadedRow}. */
+    Iterator<KeyedBytes> sorted() {
+        try (var ends = newSorter()) {
+            new NodeJoin(this, ends).run();
+            new RelationshipJoin(this).run(ends);
+        }
+        return rows.sorted();
+    }
+
+    Ref.NodeRef node(UUID id) {
+        return new Ref.NodeRef(nodes.type().number(), Tuple.of(id));
+    }
+
+    /**
+     * @param ends none for a node
+     */
+    private Ref ref(OpenRow row, List<UUID> ends) {
+        return ends.isEmpty()
+                ? node(row.id())
+                : new Ref.EdgeRef(
+                        relationships.type().number(),
+                        Tuple.of(ends.getFirst()),
+                        Tuple.of(ends.getLast()),
+                        Tuple.of(row.type(), row.id()));
+    }
+
+    /**
+     * Adds an entity with the id that Cypher would give it, and returns that.
+     *
+     * @param pattern the properties by which {@code MERGE} would have looked for it; null for
+     *     {@code CREATE}
+     * @param isTaken whether the load knows an entity with an id
+     */
+    UUID insert(
+            String label,
+            OpenValues.ByName properties,
+            List<UUID> ends,
+            @Nullable List<String> pattern,
+            Predicate<UUID> isTaken,
+            byte[] place) {
+        List<String> labels = List.of(label);
+        List<String> merged = pattern == null ? List.of() : OpenRow.identity(labels, pattern);
+        List<String> unique =
+                OpenRow.identity(
+                        (ends.isEmpty() ? nodes : relationships).constraints(),
+                        labels,
+                        properties::containsKey);
+        List<String> identity = unique.isEmpty() ? merged : unique;
+        var nameless =
+                new OpenRow(
+                        new UUID(0, 0),
+                        labels,
+                        OpenRow.incarnated(identity, incarnation),
+                        properties);
+        OpenRow row = null;
+        for (int attempt = 0;
+                row == null && attempt < OpenRow.DerivedIds.ATTEMPTS && !identity.isEmpty();
+                attempt++) {
+            var next =
+                    new OpenRow(
+                            derived.of(nameless, ends, attempt),
+                            labels,
+                            nameless.identity(),
+                            properties);
+            // The join has found no entity with the values of the pattern, but has not looked for
+            // others.
+            boolean isFree =
+                    !isTaken.test(next.id())
+                            && !(hasRetired && exists(rowMapper.retired(next.id())))
+                            && (identity.equals(merged) || !exists(ref(next, ends)));
+            row = isFree ? next : null;
+        }
+        row = row == null ? new OpenRow(ids.uuid(), labels, List.of(), properties) : row;
+        put(Change.Kind.INSERTED, row, ends, place);
+        return row.id();
+    }
+
+    private boolean exists(Ref ref) {
+        return branch.get(space -> space.row(ref)).isPresent();
+    }
+
+    void update(
+            OpenRow before,
+            List<String> labels,
+            OpenValues.ByName properties,
+            List<UUID> ends,
+            byte[] place) {
+        if (!labels.equals(before.labels()) || !properties.equals(before.properties())) {
+            put(
+                    Change.Kind.UPDATED,
+                    new OpenRow(before.id(), labels, before.identity(), properties),
+                    ends,
+                    place);
+        }
+    }
+
+    private void put(Change.Kind kind, OpenRow row, List<UUID> ends, byte[] place) {
+        TypeRowCodec codec = ends.isEmpty() ? nodes : relationships;
+        Map<Integer, Object> values = row.values(ends.isEmpty());
+        byte[] stored = codec.encode(values);
+        if (stored.length > UNCHECKED_BYTES
+                && codec.check().checkTyped(new HashMap<>(values), text(place), RowCheck.Mode.WHOLE)
+                        instanceof RowCheck.Refused(List<Violation> all)) {
+            all.forEach(violations::add);
+        }
+        RowOperation op = kind == Change.Kind.INSERTED ? RowOperation.INSERT : RowOperation.UPSERT;
+        rows.add(LoadedRow.key(ref(row, ends)), LoadedRow.value(op, place, false, false, stored));
+        count(row, kind);
+    }
+
+    /** The writer counts it, as it does the relationships that go with a node. */
+    void delete(OpenRow row, List<UUID> ends, byte[] place) {
+        rows.add(LoadedRow.key(ref(row, ends)), LoadedRow.deletion(place));
+    }
+
+    void count(OpenRow row, Change.Kind kind) {
+        counts.add(row.labels().size() > 1 ? String.join(":", row.labels()) : row.type(), kind);
+    }
+
+    Counts counts() {
+        return counts.counts();
+    }
+
+    String text(byte[] place) {
+        return places.decode(place, 0, place.length);
+    }
+
+    void refuse(byte[] place, String problem, String fix) {
+        violations.add(text(place), problem, fix);
+    }
+
+    @Override
+    public void close() {
+        rows.close();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.TextValues;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of a key property, as Cypher compares it. A field of a text file has no type, so {@code
+ * 7} finds both the string and the integer.
+ *
+ * @param canonical equal for all values that can match: a string counts as the value that it shows
+ * @param text null unless the value is a string
+ * @param isUntyped whether it is a field of a text file
+ */
+record KeyValue(String canonical, @Nullable String text, boolean isUntyped) {
+    static KeyValue of(Object value, boolean isUntyped) {
+        if (!(value instanceof String text)) {
+            return new KeyValue(OpenValues.canonical(value), null, false);
+        }
+        Object shown = TextValues.guessed(text);
+        return new KeyValue(
+                OpenValues.canonical(shown instanceof List || shown instanceof Map ? text : shown),
+                text,
+                isUntyped);
+    }
+
+    /** Whether it finds an entity with a key of the same {@link #canonical} text. */
+    boolean finds(KeyValue stored) {
+        return stored.text == null ? text == null || isUntyped : stored.text.equals(text);
+    }
+
+    /** The {@linkplain OpenValues#canonical canonical} forms of the values that it finds. */
+    List<String> spellings() {
+        return text == null
+                ? List.of(canonical)
+                : Stream.of(OpenValues.canonical(text), canonical)
+                        .limit(isUntyped ? 2 : 1)
+                        .distinct()
+                        .toList();
+    }
+
+    /** For messages, in which rows with the same problem differ only between single quotes. */
+    @Override
+    public String toString() {
+        return "'%.100s'".formatted(text == null ? canonical : text);
+    }
+}

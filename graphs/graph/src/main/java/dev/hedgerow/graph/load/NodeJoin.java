@@ -1,0 +1,330 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.TableLoad.Label;
+import dev.hedgerow.graph.load.TableLoad.Mention;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins the rows of nodes, and the ends of relationships, with the stored nodes that have their
+ * keys. Two tables can find one node by two of its labels, so changes are sorted again by id before
+ * they are applied.
+ */
+final class NodeJoin {
+    /** Of the stored nodes with one key, so many tell that it is ambiguous. */
+    private static final int CANDIDATES_MAX = 100;
+
+    /** The place of what a sync deletes. */
+    static final byte[] SYNC = Places.encode("sync");
+
+    private final JoinedRows out;
+    private final ExternalSorter ends;
+    private final List<Label> labels;
+    private final ExternalSorter stored;
+    private final ExternalSorter changes;
+
+    /** A node with the present key. */
+    private static final class Candidate {
+        private final UUID id;
+        private final KeyValue key;
+        private final boolean isNew;
+        private @Nullable Mention row;
+
+        Candidate(UUID id, KeyValue key, boolean isNew) {
+            this.id = id;
+            this.key = key;
+            this.isNew = isNew;
+        }
+    }
+
+    /**
+     * @param ends receives each end that is found, as {@link RelationshipJoin.End}
+     */
+    NodeJoin(JoinedRows out, ExternalSorter ends) {
+        this.out = out;
+        this.ends = ends;
+        labels = out.tables.labels();
+        stored = out.newSorter();
+        changes = out.newSorter();
+    }
+
+    void run() {
+        try (changes) {
+            try (stored) {
+                findStored();
+                join(new PeekingCursor(out.tables.mentions()), new PeekingCursor(stored.sorted()));
+            }
+            apply(new PeekingCursor(changes.sorted()));
+        }
+    }
+
+    private boolean isSynced(Label label) {
+        return out.mode == LoadRequest.Mode.SYNC && label.hasRows();
+    }
+
+    /** Only a uniqueness constraint has an index in the store. */
+    private void findStored() {
+        var scanned = new HashMap<String, Label>();
+        for (Label label : labels) {
+            Optional<Constraint.Unique> index =
+                    out.nodes.uniques().stream()
+                            .filter(unique ->
+                                    unique.columns()
+                                            .rule()
+                                            .filter(rule ->
+                                                    rule.label().equals(label.name())
+                                                            && rule.properties()
+                                                                    .equals(
+                                                                            label.key().stream()
+                                                                                    .toList()))
+                                            .isPresent())
+                            .findFirst();
+            if (index.isPresent() && out.tables.hasAllProbes() && !isSynced(label)) {
+                probe(label, index.get());
+            } else if (label.key().isPresent()) {
+                scanned.put(label.name(), label);
+            }
+        }
+        if (!scanned.isEmpty()) {
+            for (Entry entry : out.branch.scan(space -> space.rows(out.nodes.type()))) {
+                ResourceAccount.current().checkpoint();
+                OpenRow node = OpenRow.of(out.nodes.decode(entry.value()));
+                for (String name : node.labels()) {
+                    Optional.ofNullable(scanned.get(name))
+                            .ifPresent(label -> addStored(label, node));
+                }
+            }
+        }
+    }
+
+    private void probe(Label label, Constraint.Unique index) {
+        int type = out.nodes.type().number();
+        label.probes().stream()
+                .flatMap(key -> key.spellings().stream())
+                .distinct()
+                .flatMap(value ->
+                        out
+                                .branch
+                                .get(space -> space.unique(type, Tuple.of(index.number(), value)))
+                                .stream())
+                .flatMap(holder ->
+                        out
+                                .branch
+                                .get(space -> space.node(new Ref.NodeRef(type, holder.tuple())))
+                                .stream())
+                .forEach(entry -> addStored(label, OpenRow.of(out.nodes.decode(entry.value()))));
+    }
+
+    private void addStored(Label label, OpenRow node) {
+        Object value = node.properties().get(label.key().orElseThrow());
+        if (value != null) {
+            KeyValue key = KeyValue.of(value, false);
+            stored.add(
+                    TableLoad.prefix(label.number(), key),
+                    Tuple.of(node.id(), key.text()).encode());
+        }
+    }
+
+    private Label labelOf(byte[] key) {
+        return labels.get(ByteBuffer.wrap(key).getShort());
+    }
+
+    private void join(PeekingCursor mentions, PeekingCursor nodes) {
+        for (KeyedBytes first = mentions.peek(); first != null; first = mentions.peek()) {
+            byte[] prefix = Arrays.copyOf(first.key(), first.key().length - 1);
+            Label label = labelOf(prefix);
+            var candidates = new ArrayList<Candidate>();
+            for (KeyedBytes node = nodes.peek();
+                    node != null && Arrays.compareUnsigned(node.key(), prefix) <= 0;
+                    node = nodes.peek()) {
+                if (Arrays.equals(node.key(), prefix) && candidates.size() < CANDIDATES_MAX) {
+                    candidates.add(candidate(node));
+                } else {
+                    lacks(node);
+                }
+                nodes.next();
+            }
+            for (KeyedBytes next = first; next != null; next = mentions.peek(prefix)) {
+                Mention mention = Mention.decode(next.value());
+                if (mention.end() < 0) {
+                    joinRow(label, mention, candidates);
+                } else {
+                    joinEnd(label, mention, candidates);
+                }
+                mentions.next();
+            }
+            candidates.stream()
+                    .filter(each -> each.row == null)
+                    .forEach(each -> lacks(label, each.id));
+        }
+        for (KeyedBytes node = nodes.peek(); node != null; node = nodes.peek()) {
+            lacks(node);
+            nodes.next();
+        }
+    }
+
+    private static Candidate candidate(KeyedBytes node) {
+        Tuple parts = Tuple.decode(node.value());
+        return new Candidate(
+                (UUID) Objects.requireNonNull(parts.get(0)),
+                new KeyValue("", (String) parts.get(1), false),
+                false);
+    }
+
+    private void lacks(KeyedBytes node) {
+        if (out.mode == LoadRequest.Mode.SYNC) {
+            lacks(labelOf(node.key()), candidate(node).id);
+        }
+    }
+
+    /** A change without a row takes the label away. */
+    private void lacks(Label label, UUID id) {
+        if (isSynced(label)) {
+            changes.add(Tuple.of(id).encode(), Tuple.of(label.name(), null).encode());
+        }
+    }
+
+    /** The nodes that a key finds. More than one are reported. */
+    private List<Candidate> find(Label label, Mention mention, List<Candidate> candidates) {
+        var found = new ArrayList<Candidate>(1);
+        for (Candidate each : candidates) {
+            if (mention.key().finds(each.key)) {
+                found.add(each);
+            }
+        }
+        if (found.size() > 1) {
+            out.refuse(
+                    mention.place(),
+                    "several nodes are %s".formatted(named(label, mention)),
+                    "delete one of them, or choose a key that is unique");
+        }
+        return found;
+    }
+
+    private static String named(Label label, Mention mention) {
+        return "%s with %s %s".formatted(label.name(), label.key().orElseThrow(), mention.key());
+    }
+
+    private void joinRow(Label label, Mention row, List<Candidate> candidates) {
+        List<Candidate> found = label.key().isEmpty() ? List.of() : find(label, row, candidates);
+        if (found.isEmpty()) {
+            TableShape shape = out.tables.shapes().get(row.shape());
+            OpenValues.ByName properties =
+                    out.tables.properties(shape, TableShape.decode(row.cells()));
+            UUID id =
+                    out.insert(
+                            label.name(),
+                            properties,
+                            List.of(),
+                            label.key().map(List::of).orElse(null),
+                            _ -> false,
+                            row.place());
+            label.key()
+                    .ifPresent(key -> {
+                        candidates.add(
+                                new Candidate(
+                                        id,
+                                        new KeyValue(
+                                                "",
+                                                properties.get(key) instanceof String text
+                                                        ? text
+                                                        : null,
+                                                false),
+                                        true));
+                        candidates.getLast().row = row;
+                    });
+            return;
+        }
+        Candidate node = found.getFirst();
+        if (node.row != null) {
+            out.refuse(
+                    row.place(),
+                    "%s is already in %s".formatted(named(label, row), out.text(node.row.place())),
+                    "keep one of the rows");
+        } else if (out.mode == LoadRequest.Mode.INSERT) {
+            out.refuse(
+                    row.place(),
+                    named(label, row) + " exists already",
+                    "use the mode merge or replace");
+        } else {
+            changes.add(Tuple.of(node.id).encode(), Tuple.of(label.name(), row.encode()).encode());
+        }
+        found.forEach(each -> each.row = Objects.requireNonNullElse(each.row, row));
+    }
+
+    private void joinEnd(Label label, Mention end, List<Candidate> candidates) {
+        List<Candidate> found =
+                find(
+                        label,
+                        end,
+                        isSynced(label)
+                                ? candidates.stream().filter(each -> each.row != null).toList()
+                                : candidates);
+        if (found.size() == 1) {
+            new RelationshipJoin.End(
+                            end.end(),
+                            found.getFirst().id,
+                            found.getFirst().isNew,
+                            end.end() % 2 == 0 ? end.encode() : new byte[0])
+                    .addTo(ends);
+        } else if (found.isEmpty() && !out.tables.hasUnread()) {
+            out.refuse(
+                    end.place(),
+                    "there is no %s, which a relationship has as `%s`"
+                            .formatted(named(label, end), end.end() % 2 == 0 ? "from" : "to"),
+                    "load the node too, or correct the key and its type");
+        }
+    }
+
+    private void apply(PeekingCursor sorted) {
+        var lookup = new SortedLookup(out.branch, space -> space.rowPrefix(out.nodes.type()));
+        for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
+            byte[] id = first.key();
+            OpenRow before =
+                    OpenRow.of(
+                            out.nodes.decode(lookup.get(id, 0, id.length).orElseThrow().value()));
+            var names = new ArrayList<>(before.labels());
+            OpenValues.ByName properties = before.properties();
+            byte[] place = SYNC;
+            for (KeyedBytes next = first; next != null; next = sorted.peek(id)) {
+                Tuple change = Tuple.decode(next.value());
+                if (change.isNull(1)) {
+                    names.remove(change.string(0));
+                } else {
+                    Mention row = Mention.decode(change.bytes(1));
+                    TableShape shape = out.tables.shapes().get(row.shape());
+                    properties =
+                            shape.applied(
+                                    out.tables.properties(shape, TableShape.decode(row.cells())),
+                                    properties,
+                                    out.tables.label(shape.name()).key().orElseThrow(),
+                                    out.mode == LoadRequest.Mode.REPLACE);
+                    place = row.place();
+                }
+                sorted.next();
+            }
+            if (names.isEmpty()) {
+                out.delete(before, List.of(), place);
+            } else {
+                out.update(before, names, properties, List.of(), place);
+            }
+        }
+    }
+}

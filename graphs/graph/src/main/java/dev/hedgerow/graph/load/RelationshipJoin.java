@@ -1,0 +1,391 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.TableLoad.Mention;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * Joins the rows of relationships, whose ends are found, with the stored ones of the same ends and
+ * type.
+ */
+final class RelationshipJoin {
+    private final JoinedRows out;
+    private final boolean hasStored;
+
+    /**
+     * The node at one end of a relationship.
+     *
+     * @param number see {@link Mention#end}
+     * @param row the encoded mention of the source; empty for the target
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record End(long number, UUID node, boolean isNew, byte[] row) {
+        void addTo(ExternalSorter sorter) {
+            sorter.add(Tuple.of(number).encode(), Tuple.of(node, isNew, row).encode());
+        }
+
+        static End of(KeyedBytes record) {
+            Tuple parts = Tuple.decode(record.value());
+            return new End(
+                    Tuple.decode(record.key()).number(0),
+                    (UUID) Objects.requireNonNull(parts.get(0)),
+                    parts.bool(1),
+                    parts.bytes(2));
+        }
+    }
+
+    private record Row(
+            Mention mention,
+            TableShape shape,
+            OpenValues.ByName cells,
+            OpenValues.ByName properties) {}
+
+    RelationshipJoin(JoinedRows out) {
+        this.out = out;
+        hasStored = out.branch.count(out.relationships.type()) > 0;
+    }
+
+    void run(ExternalSorter ends) {
+        try (var groups = out.newSorter()) {
+            End source = null;
+            for (Iterator<KeyedBytes> sorted = ends.sorted(); sorted.hasNext(); ) {
+                End end = End.of(sorted.next());
+                // An end is missing only in a load that is refused.
+                if (source != null
+                        && source.number() % 2 == 0
+                        && end.number() == source.number() + 1) {
+                    add(source, end, groups);
+                }
+                source = end;
+            }
+            ends.close();
+            if (out.mode == LoadRequest.Mode.SYNC) {
+                addStored(groups);
+            }
+            join(new PeekingCursor(groups.sorted()));
+        }
+    }
+
+    private Row row(byte[] encoded) {
+        Mention mention = Mention.decode(encoded);
+        TableShape shape = out.tables.shapes().get(mention.shape());
+        OpenValues.ByName cells = TableShape.decode(mention.cells());
+        return new Row(mention, shape, cells, out.tables.properties(shape, cells));
+    }
+
+    private void add(End source, End target, ExternalSorter groups) {
+        String type = out.tables.shapes().get(Mention.decode(source.row()).shape()).name();
+        if (out.mode == LoadRequest.Mode.INSERT && out.tables.keyOfType(type).isEmpty()) {
+            Row row = row(source.row());
+            var _ =
+                    out.insert(
+                            type,
+                            row.properties(),
+                            List.of(source.node(), target.node()),
+                            null,
+                            _ -> false,
+                            row.mention().place());
+        } else {
+            groups.add(
+                    Tuple.of(source.node(), target.node(), type).encode(),
+                    Tuple.of(source.isNew() || target.isNew(), source.row()).encode());
+        }
+    }
+
+    /** A sync also visits the ends and types that have only stored relationships. */
+    private void addStored(ExternalSorter groups) {
+        Set<String> types =
+                out.tables.shapes().stream()
+                        .filter(shape -> !shape.isOfNodes())
+                        .map(TableShape::name)
+                        .collect(Collectors.toSet());
+        for (Entry entry :
+                types.isEmpty()
+                        ? List.<Entry>of()
+                        : out.branch.scan(space -> space.rows(out.relationships.type()))) {
+            ResourceAccount.current().checkpoint();
+            Ref.EdgeRef edge = GraphKeys.edge(entry.key());
+            if (types.contains(edge.key().string(0))) {
+                groups.add(
+                        edge.from().with(edge.to()).with(edge.key().string(0)).encode(),
+                        Tuple.of(false, null).encode());
+            }
+        }
+    }
+
+    private void join(PeekingCursor sorted) {
+        for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
+            var group = new Group(Tuple.decode(first.key()));
+            boolean hasNewEnd = false;
+            for (KeyedBytes next = first;
+                    next != null && Arrays.equals(next.key(), first.key());
+                    next = sorted.peek()) {
+                Tuple value = Tuple.decode(next.value());
+                hasNewEnd |= value.bool(0);
+                if (!value.isNull(1)) {
+                    group.hold(next.value().length);
+                    group.rows.add(row(value.bytes(1)));
+                }
+                sorted.next();
+            }
+            if (hasStored && !hasNewEnd) {
+                group.readStored();
+            }
+            group.join();
+            ResourceAccount.current().release(group.reserved);
+        }
+    }
+
+    /**
+     * The rows and the stored relationships with the same ends and type. They are in memory
+     * together.
+     */
+    private final class Group {
+        /** Of an entity as objects, beside its values. */
+        private static final int ENTITY_BYTES = 400;
+
+        /** Nearly all groups are small, and need no account. */
+        private static final int FREE_BYTES = 64 << 10;
+
+        private final List<UUID> ends;
+        private final String type;
+        private final Optional<String> key;
+        private final List<Row> rows = new ArrayList<>(1);
+
+        /** Those that no row has found so far. */
+        private final Map<UUID, OpenRow> stored = new LinkedHashMap<>();
+
+        private final Set<UUID> taken = new HashSet<>();
+        private long bytes;
+        private long reserved;
+
+        Group(Tuple group) {
+            ends =
+                    List.of(
+                            (UUID) Objects.requireNonNull(group.get(0)),
+                            (UUID) Objects.requireNonNull(group.get(1)));
+            type = group.string(2);
+            key = out.tables.keyOfType(type);
+        }
+
+        void hold(int values) {
+            bytes += ENTITY_BYTES + 3L * values;
+            if (bytes > reserved + FREE_BYTES) {
+                ResourceAccount.current().reserve(bytes - reserved);
+                reserved = bytes;
+            }
+        }
+
+        void readStored() {
+            int number = out.relationships.type().number();
+            for (Entry entry :
+                    out.branch.scan(space ->
+                            space.between(
+                                    number,
+                                    Tuple.of(ends.getFirst()),
+                                    Tuple.of(ends.getLast()),
+                                    type))) {
+                hold(entry.value().length);
+                OpenRow row = OpenRow.of(out.relationships.decode(entry.value()));
+                stored.put(row.id(), row);
+                taken.add(row.id());
+            }
+        }
+
+        void join() {
+            boolean syncs = out.mode == LoadRequest.Mode.SYNC;
+            if (key.isPresent()) {
+                joinByKey(key.get());
+            } else if (syncs) {
+                joinAsMultisets();
+            } else {
+                joinByEnds();
+            }
+            if (syncs && !stored.isEmpty() && (!rows.isEmpty() || isCovered())) {
+                stored.values().stream()
+                        .filter(row -> key.map(row.properties()::containsKey).orElse(true))
+                        .forEach(row -> out.delete(row, ends, NodeJoin.SYNC));
+            }
+        }
+
+        /** Whether a table of the load connects the labels of these ends with this type. */
+        private boolean isCovered() {
+            List<List<String>> labels =
+                    ends.stream()
+                            .map(id ->
+                                    out.branch.get(space -> space.node(out.node(id))).orElseThrow())
+                            .map(entry -> OpenRow.of(out.nodes.decode(entry.value())).labels())
+                            .toList();
+            return out.tables.shapes().stream()
+                    .anyMatch(shape ->
+                            !shape.isOfNodes()
+                                    && shape.name().equals(type)
+                                    && labels.getFirst().contains(shape.ends().getFirst())
+                                    && labels.getLast().contains(shape.ends().getLast()));
+        }
+
+        /** Like {@code MERGE}, a row changes all parallel relationships. */
+        private void joinByEnds() {
+            Row first = rows.getFirst();
+            rows.stream()
+                    .skip(1)
+                    .forEach(row ->
+                            out.refuse(
+                                    row.mention().place(),
+                                    "a %s with these ends is already in %s"
+                                            .formatted(type, out.text(first.mention().place())),
+                                    "name the property that tells parallel relationships apart as the key of %s, or use the mode insert"
+                                            .formatted(type)));
+            if (stored.isEmpty()) {
+                insert(first);
+            }
+            List.copyOf(stored.values()).forEach(old -> update(first, old));
+        }
+
+        private void joinByKey(String property) {
+            var byKey = new HashMap<String, List<OpenRow>>();
+            stored.values().stream()
+                    .filter(row -> row.properties().containsKey(property))
+                    .forEach(row ->
+                            byKey.computeIfAbsent(
+                                            keyOf(row.properties(), property, false).canonical(),
+                                            _ -> new ArrayList<>())
+                                    .add(row));
+            var places = new HashMap<Object, Row>();
+            for (Row row : rows) {
+                KeyValue own = keyOf(row.cells(), property, row.shape().inferred().isPresent());
+                List<OpenRow> found =
+                        byKey.getOrDefault(own.canonical(), List.of()).stream()
+                                .filter(old -> own.finds(keyOf(old.properties(), property, false)))
+                                .toList();
+                Row earlier =
+                        places.putIfAbsent(
+                                found.isEmpty()
+                                        ? keyOf(row.properties(), property, false)
+                                        : found.getFirst().id(),
+                                row);
+                String named = "a %s with these ends and %s %s".formatted(type, property, own);
+                if (earlier != null) {
+                    out.refuse(
+                            row.mention().place(),
+                            "%s is already in %s"
+                                    .formatted(named, out.text(earlier.mention().place())),
+                            "keep one of the rows");
+                } else if (found.isEmpty()) {
+                    insert(row);
+                } else if (found.size() > 1) {
+                    out.refuse(
+                            row.mention().place(),
+                            named + " exists several times",
+                            "delete one of them, or choose a key that is unique");
+                } else if (out.mode == LoadRequest.Mode.INSERT) {
+                    out.refuse(
+                            row.mention().place(),
+                            named + " exists already",
+                            "use the mode merge or replace");
+                } else {
+                    update(row, found.getFirst());
+                }
+            }
+        }
+
+        private static KeyValue keyOf(
+                OpenValues.ByName properties, String property, boolean isUntyped) {
+            return KeyValue.of(Objects.requireNonNull(properties.get(property)), isUntyped);
+        }
+
+        /** Rows first take the relationships that they would not change, and then any others. */
+        private void joinAsMultisets() {
+            var byValues = new HashMap<List<String>, Map<String, Deque<OpenRow>>>();
+            var unequal = new ArrayList<Row>();
+            for (Row row : rows) {
+                List<String> columns = row.shape().columns();
+                Deque<OpenRow> equal =
+                        byValues.computeIfAbsent(
+                                        columns,
+                                        _ ->
+                                                stored.values().stream()
+                                                        .collect(
+                                                                Collectors.groupingBy(
+                                                                        old ->
+                                                                                values(
+                                                                                        old
+                                                                                                .properties(),
+                                                                                        columns),
+                                                                        Collectors.toCollection(
+                                                                                ArrayDeque::new))))
+                                .getOrDefault(
+                                        values(row.properties(), columns), new ArrayDeque<>());
+                while (!equal.isEmpty() && !stored.containsKey(equal.getFirst().id())) {
+                    equal.removeFirst();
+                }
+                if (equal.isEmpty()) {
+                    unequal.add(row);
+                } else {
+                    update(row, equal.removeFirst());
+                }
+            }
+            for (Row row : unequal) {
+                stored.values().stream()
+                        .findFirst()
+                        .ifPresentOrElse(old -> update(row, old), () -> insert(row));
+            }
+        }
+
+        private static String values(OpenValues.ByName properties, List<String> columns) {
+            return columns.stream()
+                    .map(properties::get)
+                    .map(value -> value == null ? "" : OpenValues.canonical(value))
+                    .collect(Collectors.joining("\n"));
+        }
+
+        private void insert(Row row) {
+            taken.add(
+                    out.insert(
+                            type,
+                            row.properties(),
+                            ends,
+                            key.stream().toList(),
+                            taken::contains,
+                            row.mention().place()));
+        }
+
+        private void update(Row row, OpenRow old) {
+            stored.remove(old.id());
+            out.update(
+                    old,
+                    old.labels(),
+                    row.shape()
+                            .applied(
+                                    row.properties(),
+                                    old.properties(),
+                                    key.orElse(null),
+                                    out.mode == LoadRequest.Mode.REPLACE),
+                    ends,
+                    row.mention().place());
+        }
+    }
+}

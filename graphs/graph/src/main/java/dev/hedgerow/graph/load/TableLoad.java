@@ -1,0 +1,485 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.files.RawVector;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.TextValues;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads tables into an open graph, as {@code MERGE} and {@code SET} would, by turning them into its
+ * stored rows (decision 0141).
+ *
+ * <p>A table names nodes by the values of a key property, and the store by their ids. So the rows,
+ * and the ends of the relationships, are sorted by label and key while they are read. {@link
+ * NodeJoin} joins them with the stored nodes, and {@link RelationshipJoin} then joins the
+ * relationships with the stored ones. Both are sort-merge joins, so memory does not depend on the
+ * number of rows. Their result is loaded like the rows of a typed graph, which checks all
+ * constraints.
+ */
+final class TableLoad implements AutoCloseable {
+    /** Of labels, of relationship types, and of sets of columns. */
+    private static final int NAMES_MAX = 10_000;
+
+    /** With more keys, a scan finds the nodes. */
+    private static final int PROBES_MAX = 10_000;
+
+    private static final String DEFAULT_KEY = "id";
+
+    private final LoadRequest.Tables tables;
+    private final RowMapper rowMapper;
+    private final Violations violations;
+    private final ExternalSorter sorter;
+    private final List<TableShape> shapes = new ArrayList<>();
+    private final Map<List<Object>, Integer> shapeNumbers = new HashMap<>();
+    private final Map<String, Label> labels = new LinkedHashMap<>();
+    private final Map<TableShape, Map<String, String>> declared = new IdentityHashMap<>();
+    private @Nullable List<KeyedBytes> kept;
+    private long relationships;
+    private long keys;
+    private boolean hasUnread;
+
+    /**
+     * A label of the load.
+     *
+     * @param key empty if its nodes can only be added
+     * @param probes the keys that the load names, while they are few
+     */
+    record Label(
+            int number,
+            String name,
+            Optional<String> key,
+            boolean hasRows,
+            List<KeyValue> probes) {}
+
+    /**
+     * A row of a table, or one end of a relationship, in the sorter.
+     *
+     * @param cells encoded; empty for the target of a relationship, whose source has them
+     * @param end for a relationship, twice its number, and one more for its target; else -1
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Mention(int shape, int file, long line, KeyValue key, byte[] cells, long end) {
+        byte[] encode() {
+            return Tuple.of(
+                            shape,
+                            file,
+                            line,
+                            key.canonical(),
+                            key.text(),
+                            key.isUntyped(),
+                            cells,
+                            end)
+                    .encode();
+        }
+
+        static Mention decode(byte[] bytes) {
+            Tuple parts = Tuple.decode(bytes);
+            return new Mention(
+                    (int) parts.number(0),
+                    (int) parts.number(1),
+                    parts.number(2),
+                    new KeyValue(parts.string(3), (String) parts.get(4), parts.bool(5)),
+                    parts.bytes(6),
+                    parts.number(7));
+        }
+
+        byte[] place() {
+            return Places.encode(file, line);
+        }
+    }
+
+    /**
+     * @param violations receives the problems of rows while they are read
+     */
+    TableLoad(
+            LoadRequest.Tables tables,
+            RowMapper rowMapper,
+            LoadRequest.Limits limits,
+            Violations violations) {
+        this.tables = tables;
+        this.rowMapper = rowMapper;
+        this.violations = violations;
+        sorter = new ExternalSorter(limits.folder(), limits.partBytes());
+    }
+
+    /** The first bytes of the records of a key in a sorter. No such prefix begins another one. */
+    static byte[] prefix(int label, KeyValue key) {
+        byte[] text = key.canonical().replace('\0', '\1').getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(Short.BYTES + text.length + 1)
+                .putShort((short) label)
+                .put(text)
+                .array();
+    }
+
+    /** A source has failed to read a row, so a missing node may be no further problem. */
+    void addUnread() {
+        hasUnread = true;
+    }
+
+    boolean hasUnread() {
+        return hasUnread;
+    }
+
+    /**
+     * @param file its number in the {@link Places}
+     * @throws HedgerowException INVALID_REQUEST if the table does not say which entities it means
+     */
+    void add(RowBatch batch, int file) {
+        int number = shapeNumber(batch);
+        TableShape shape = shapes.get(number);
+        List<RawVector> vectors = shape.columns().stream().map(batch.values()::get).toList();
+        @Nullable Object[] cells = new Object[vectors.size()];
+        for (int row = 0; row < batch.size(); row++) {
+            for (int i = 0; i < cells.length; i++) {
+                cells[i] = cell(batch, vectors.get(i), row);
+                if (shape.inferred().isPresent() && cells[i] instanceof String text) {
+                    shape.inferred().get().get(i).observe(text);
+                }
+            }
+            if (shape.isOfNodes()) {
+                addNode(batch, row, number, file, cells);
+            } else {
+                addRelationship(batch, row, number, file, cells);
+            }
+        }
+    }
+
+    private @Nullable Object cell(RowBatch batch, RawVector vector, int row) {
+        try {
+            return TableShape.cell(vector, row);
+        } catch (IllegalArgumentException e) {
+            refuse(
+                    batch,
+                    row,
+                    "the column `%s` cannot be %s".formatted(vector.name(), e.getMessage()),
+                    "convert it, or leave it out");
+            return null;
+        }
+    }
+
+    private void refuse(RowBatch batch, int row, String problem, String fix) {
+        violations.add(batch.file() + ":" + batch.lines()[row], problem, fix);
+    }
+
+    /** The key in a column; empty after a violation. */
+    private Optional<KeyValue> key(
+            RowBatch batch,
+            int row,
+            @Nullable RawVector column,
+            String name,
+            @Nullable Object cell) {
+        if (column == null || column.isNull(row)) {
+            refuse(
+                    batch,
+                    row,
+                    "the row of %s has no `%s`"
+                            .formatted(batch.type(), column == null ? name : column.name()),
+                    "give it one, or leave the row out");
+        } else if (cell instanceof Double number && number.isNaN()) {
+            refuse(
+                    batch,
+                    row,
+                    "`%s` is NaN, which identifies nothing".formatted(column.name()),
+                    "leave the row out");
+            return Optional.empty();
+        }
+        return Optional.ofNullable(cell)
+                .map(value -> KeyValue.of(value, tables.textFiles().contains(batch.file())));
+    }
+
+    private void addNode(RowBatch batch, int row, int number, int file, @Nullable Object[] cells) {
+        TableShape shape = shapes.get(number);
+        Label label = label(shape.name());
+        Optional<KeyValue> key =
+                label.key().isEmpty()
+                        ? Optional.of(KeyValue.of("", false))
+                        : key(batch, row, shape, label.key().get(), cells);
+        key.ifPresent(value ->
+                add(
+                        label,
+                        new Mention(
+                                number, file, batch.lines()[row], value, shape.encode(cells), -1)));
+    }
+
+    private Optional<KeyValue> key(
+            RowBatch batch, int row, TableShape shape, String property, @Nullable Object[] cells) {
+        int column = Collections.binarySearch(shape.columns(), property);
+        return key(
+                batch,
+                row,
+                batch.values().get(property),
+                property,
+                column < 0 ? null : cells[column]);
+    }
+
+    private void addRelationship(
+            RowBatch batch, int row, int number, int file, @Nullable Object[] cells) {
+        TableShape shape = shapes.get(number);
+        String own = tables.keys().get(shape.name());
+        boolean isValid = own == null || key(batch, row, shape, own, cells).isPresent();
+        List<Optional<KeyValue>> ends =
+                Stream.of(batch.from().getFirst(), batch.to().getFirst())
+                        .map(end -> key(batch, row, end, "", cell(batch, end, row)))
+                        .toList();
+        if (isValid && ends.getFirst().isPresent() && ends.getLast().isPresent()) {
+            for (int end = 0; end < 2; end++) {
+                add(
+                        label(shape.ends().get(end)),
+                        new Mention(
+                                number,
+                                file,
+                                batch.lines()[row],
+                                ends.get(end).orElseThrow(),
+                                end == 0 ? shape.encode(cells) : new byte[0],
+                                2 * relationships + end));
+            }
+            relationships++;
+        }
+    }
+
+    /** The rows of a key sort before the ends that name it. */
+    private void add(Label label, Mention mention) {
+        byte[] prefix = prefix(label.number(), mention.key());
+        byte[] key = Arrays.copyOf(prefix, prefix.length + 1);
+        key[prefix.length] = (byte) (mention.end() < 0 ? 0 : 1);
+        sorter.add(key, mention.encode());
+        if (++keys <= PROBES_MAX) {
+            label.probes().add(mention.key());
+        }
+    }
+
+    private int shapeNumber(RowBatch batch) {
+        List<String> columns = batch.values().keySet().stream().sorted().toList();
+        return shapeNumbers.computeIfAbsent(
+                List.of(batch.file(), batch.type(), batch.isOfEdges(), columns),
+                _ -> {
+                    if (shapes.size() == NAMES_MAX) {
+                        throw invalid(
+                                "The load has more than %,d tables or sets of columns: give the rows of a label the same columns"
+                                        .formatted(NAMES_MAX));
+                    }
+                    shapes.add(shape(batch, columns));
+                    return shapes.size() - 1;
+                });
+    }
+
+    private TableShape shape(RowBatch batch, List<String> columns) {
+        if (batch.id().isPresent() || batch.from().size() > 1 || batch.to().size() > 1) {
+            throw invalid(
+                    "%s: an open graph finds a node by one key property, so it takes neither @id nor ends of several columns"
+                            .formatted(batch.file()));
+        }
+        List<String> names =
+                batch.isOfEdges() ? namesOfRelationships(batch.type()) : List.of(batch.type());
+        for (String name : names) {
+            OpenRow.problemOfNames(List.of(name), columns)
+                    .ifPresent(problem -> {
+                        throw invalid("%s: %s".formatted(batch.file(), problem));
+                    });
+        }
+        List<String> ends = names.subList(1, names.size());
+        if (ends.isEmpty()) {
+            labels.compute(
+                    batch.type(),
+                    (name, known) ->
+                            known == null
+                                    ? new Label(
+                                            labels.size(),
+                                            name,
+                                            key(name, Optional.of(columns)),
+                                            true,
+                                            new ArrayList<>())
+                                    : new Label(
+                                            known.number(),
+                                            name,
+                                            known.key(),
+                                            true,
+                                            known.probes()));
+        }
+        for (String end : ends) {
+            if (labels.computeIfAbsent(
+                            end,
+                            name ->
+                                    new Label(
+                                            labels.size(),
+                                            name,
+                                            key(name, Optional.empty()),
+                                            false,
+                                            new ArrayList<>()))
+                    .key()
+                    .isEmpty()) {
+                throw withoutKey(
+                        "The relationships %s need a key of %s".formatted(batch.type(), end), end);
+            }
+        }
+        return new TableShape(
+                names.getFirst(),
+                ends,
+                columns,
+                Optional.of(columns.stream().map(_ -> new TextValues.Column()).toList())
+                        .filter(_ -> tables.textFiles().contains(batch.file())));
+    }
+
+    /** The type, the label of the source, and that of the target. */
+    private List<String> namesOfRelationships(String name) {
+        List<String> parts = List.of(name.split(":", -1));
+        List<String> own =
+                labels.values().stream().filter(Label::hasRows).map(Label::name).toList();
+        if (parts.size() == 3) {
+            return List.of(parts.get(1), parts.getFirst(), parts.getLast());
+        }
+        if (parts.size() == 1 && own.size() == 1) {
+            return List.of(name, own.getFirst(), own.getFirst());
+        }
+        throw invalid(
+                "The relationships %s do not say which labels they connect: name them like '%s:%s:%s'"
+                        .formatted(
+                                name,
+                                own.isEmpty() ? "Source" : own.getFirst(),
+                                parts.getFirst(),
+                                own.isEmpty() ? "Target" : own.getLast()));
+    }
+
+    /**
+     * @param columns empty for a label that only relationships name
+     */
+    private Optional<String> key(String label, Optional<List<String>> columns) {
+        Predicate<String> isColumn = name -> columns.map(all -> all.contains(name)).orElse(true);
+        List<String> unique =
+                rowMapper.schema().labelConstraints(true).stream()
+                        .filter(rule ->
+                                rule.kind().isUnique()
+                                        && rule.label().equals(label)
+                                        && rule.properties().size() == 1)
+                        .map(rule -> rule.properties().getFirst())
+                        .filter(isColumn)
+                        .toList();
+        if (!tables.keys().containsKey(label)
+                && unique.size() > 1
+                && !unique.contains(DEFAULT_KEY)) {
+            throw withoutKey(
+                    "%s are unique for %s".formatted(String.join(" and ", unique), label), label);
+        }
+        return Optional.ofNullable(tables.keys().get(label))
+                .or(() ->
+                        Optional.of(unique.size() == 1 ? unique.getFirst() : DEFAULT_KEY)
+                                .filter(isColumn));
+    }
+
+    private static HedgerowException withoutKey(String problem, String label) {
+        return invalid(
+                "%s: name the property that identifies a node, with --by %s=PROPERTY or in keys"
+                        .formatted(problem, label));
+    }
+
+    private static HedgerowException invalid(String sentence) {
+        return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+    }
+
+    /**
+     * Ends the reading.
+     *
+     * @param isSmall whether the rows are kept in memory, so that they can be joined again
+     */
+    void finish(LoadRequest.Mode mode, boolean isSmall) {
+        for (String name : hasUnread ? Set.<String>of() : tables.keys().keySet()) {
+            if (!shapes.isEmpty()
+                    && !labels.containsKey(name)
+                    && shapes.stream().noneMatch(shape -> shape.name().equals(name))) {
+                throw invalid(
+                        "There is a key for %s, which is no label or relationship type of the load: leave it out"
+                                .formatted(name));
+            }
+        }
+        for (Label label : labels.values()) {
+            if (label.key().isEmpty()
+                    && (mode == LoadRequest.Mode.REPLACE || mode == LoadRequest.Mode.SYNC)) {
+                throw withoutKey(
+                        "The nodes %s have no key, so they can only be added"
+                                .formatted(label.name()),
+                        label.name());
+            }
+        }
+        if (isSmall) {
+            var all = new ArrayList<KeyedBytes>();
+            sorter.sorted().forEachRemaining(all::add);
+            kept = all;
+        }
+    }
+
+    Iterator<KeyedBytes> mentions() {
+        return kept == null ? sorter.sorted() : kept.iterator();
+    }
+
+    Label label(String name) {
+        return Objects.requireNonNull(labels.get(name));
+    }
+
+    /** In the order of their numbers. */
+    List<Label> labels() {
+        return List.copyOf(labels.values());
+    }
+
+    boolean hasAllProbes() {
+        return keys <= PROBES_MAX;
+    }
+
+    List<TableShape> shapes() {
+        return shapes;
+    }
+
+    /** The key property of a relationship type. */
+    Optional<String> keyOfType(String type) {
+        return Optional.ofNullable(tables.keys().get(type));
+    }
+
+    /** The properties in the cells of a row. */
+    OpenValues.ByName properties(TableShape shape, OpenValues.ByName cells) {
+        return shape.properties(
+                cells,
+                declared.computeIfAbsent(
+                        shape,
+                        _ ->
+                                rowMapper.schema().labelConstraints(shape.isOfNodes()).stream()
+                                        .filter(rule ->
+                                                rule.kind() == LabelRule.Kind.PROPERTY_TYPE
+                                                        && rule.label().equals(shape.name()))
+                                        .collect(
+                                                Collectors.toMap(
+                                                        rule -> rule.properties().getFirst(),
+                                                        LabelRule::argument))));
+    }
+
+    @Override
+    public void close() {
+        sorter.close();
+    }
+}

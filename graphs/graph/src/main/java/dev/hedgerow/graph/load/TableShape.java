@@ -1,0 +1,123 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.files.RawVector;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.TextValues;
+import dev.hedgerow.schema.ValueType;
+import dev.hedgerow.schema.Values;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The columns of some rows of a load into an open graph, and what their cells become.
+ *
+ * @param name a label, or a relationship type
+ * @param ends the labels of the source and the target; empty for nodes
+ * @param inferred by column, its type, if the file has only texts
+ */
+record TableShape(
+        String name,
+        List<String> ends,
+        List<String> columns,
+        Optional<List<TextValues.Column>> inferred) {
+    private static final ValueType MAP = new ValueType.OpenMap();
+
+    boolean isOfNodes() {
+        return ends.isEmpty();
+    }
+
+    /** The value of a cell; null for none. It can fail like {@link OpenValues#ofCell}. */
+    static @Nullable Object cell(RawVector vector, int row) {
+        return switch (vector.kind(row)) {
+            case NULL, TEXT, INTEGER -> vector.raw(row);
+            case REAL -> vector.real(row);
+            case DATE -> LocalDate.ofEpochDay(vector.integer(row));
+            case INSTANT ->
+                    Instant.EPOCH
+                            .plus(vector.integer(row), ChronoUnit.MICROS)
+                            .atZone(ZoneOffset.UTC);
+            case OBJECT -> OpenValues.ofCell(Objects.requireNonNull(vector.raw(row)));
+        };
+    }
+
+    /** The cells of a row by column, and then encoded. The columns are sorted. */
+    byte[] encode(@Nullable Object[] cells) {
+        var names = new String[cells.length];
+        var values = new Object[cells.length];
+        int size = 0;
+        for (int i = 0; i < cells.length; i++) {
+            Object cell = cells[i];
+            if (cell != null) {
+                names[size] = columns.get(i);
+                values[size++] = cell;
+            }
+        }
+        return Values.encode(OpenValues.ByName.ofSorted(names, values, size));
+    }
+
+    static OpenValues.ByName decode(byte[] cells) {
+        return (OpenValues.ByName) Values.decode(MAP, cells);
+    }
+
+    /**
+     * The properties of a row, once all rows are read.
+     *
+     * @param declared by property, the type that a constraint demands
+     */
+    OpenValues.ByName properties(OpenValues.ByName cells, Map<String, String> declared) {
+        return inferred.isEmpty()
+                ? cells
+                : cells.map((column, text) -> parsed(column, (String) text, declared.get(column)));
+    }
+
+    private Object parsed(String column, String text, @Nullable String type) {
+        if ("String".equals(type)) {
+            return text;
+        }
+        // With a declared type, each value speaks for itself, so that only the wrong ones are
+        // reported.
+        Object value =
+                type == null
+                        ? inferred.orElseThrow()
+                                .get(Collections.binarySearch(columns, column))
+                                .value(text)
+                        : TextValues.guessed(text);
+        try {
+            return value instanceof Long number && "F64".equals(type)
+                    ? OpenValues.ofCell(BigDecimal.valueOf(number))
+                    : OpenValues.ofCell(value);
+        } catch (IllegalArgumentException _) {
+            // JSON that no property can have stays its text.
+            return text;
+        }
+    }
+
+    /**
+     * The properties of an entity after a row has changed it.
+     *
+     * @param key keeps its stored value, which a text file may spell with another type
+     */
+    OpenValues.ByName applied(
+            OpenValues.ByName row,
+            OpenValues.ByName stored,
+            @Nullable String key,
+            boolean replaces) {
+        var all = new HashMap<String, Object>(replaces ? Map.of() : stored);
+        columns.forEach(all::remove);
+        all.putAll(row);
+        if (key != null && inferred.isPresent()) {
+            all.computeIfPresent(key, (_, own) -> stored.getOrDefault(key, own));
+        }
+        return OpenValues.ByName.of(all);
+    }
+}
