@@ -13,20 +13,15 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

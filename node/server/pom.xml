@@ -32,6 +32,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>memory</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>uploads</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId></dependency>

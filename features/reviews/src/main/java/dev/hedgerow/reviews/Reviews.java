@@ -8,15 +8,13 @@ import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
-import dev.hedgerow.reviews.imports.ImportResource;
 import dev.hedgerow.reviews.releases.LockResource;
 import dev.hedgerow.reviews.releases.ReleaseResource;
 import dev.hedgerow.reviews.stored.StoredQueryResource;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Merges, reviews, stored queries and checks, releases, and imports that end in a review. */
+/** Merges, reviews, stored queries and checks, and releases. */
 public final class Reviews implements Feature {
     private final Checks checks;
     private final ReviewResource reviews;
@@ -27,10 +25,7 @@ public final class Reviews implements Feature {
     private final StandingBranches standing;
     private final List<Route> routes;
 
-    /**
-     * @param uploads for the files of imports; empty when the node starts
-     */
-    public Reviews(Core core, Events events, Path uploads, ChangeInterpreter interpreter) {
+    public Reviews(Core core, Events events, ChangeInterpreter interpreter) {
         checks = new Checks(core.queries(), core.authorizer());
         reviews = new ReviewResource(core, checks, events, interpreter);
         promotions = new Promotions(core, checks);
@@ -60,8 +55,7 @@ public final class Reviews implements Feature {
                                 new ComparisonResource(core, reviews).routes(),
                                 new ReleaseResource(core, promotions).routes(),
                                 new LockResource(core.authorizer(), core.queries().locks())
-                                        .routes(),
-                                new ImportResource(core, reviews, uploads).routes()));
+                                        .routes()));
     }
 
     @Override

@@ -94,6 +94,7 @@ final class BoundariesTest {
                             "dev.hedgerow.core..",
                             "dev.hedgerow.reviews..",
                             "dev.hedgerow.memory..",
+                            "dev.hedgerow.uploads..",
                             "dev.hedgerow.dynamodb..")
                     .should()
                     .callMethod(Set.class, "copyOf", Collection.class)

@@ -107,6 +107,21 @@ final class ModulesTest {
                             "reviews",
                             Set.of(
                                     "kernel",
+                                    "store",
+                                    "operations",
+                                    "files",
+                                    "schema",
+                                    "graph",
+                                    "cypher",
+                                    "columns",
+                                    "query",
+                                    "database",
+                                    "api",
+                                    "core")),
+                    Map.entry(
+                            "uploads",
+                            Set.of(
+                                    "kernel",
                                     "embeddings",
                                     "store",
                                     "operations",
@@ -116,11 +131,10 @@ final class ModulesTest {
                                     "imports",
                                     "graph",
                                     "cypher",
-                                    "columns",
-                                    "query",
                                     "database",
                                     "api",
-                                    "core")),
+                                    "core",
+                                    "reviews")),
                     Map.entry(
                             "memory",
                             Set.of(
@@ -255,6 +269,7 @@ final class ModulesTest {
                                     "core",
                                     "reviews",
                                     "memory",
+                                    "uploads",
                                     "sources",
                                     "archives",
                                     "automation",

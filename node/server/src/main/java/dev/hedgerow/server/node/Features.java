@@ -14,6 +14,7 @@ import dev.hedgerow.placement.GraphPlacement;
 import dev.hedgerow.reviews.Reviews;
 import dev.hedgerow.sources.Sources;
 import dev.hedgerow.tables.TableAccess;
+import dev.hedgerow.uploads.Uploads;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,6 +29,7 @@ public record Features(
         Automations automation,
         Reviews reviews,
         Memories memories,
+        Uploads uploads,
         Sources sources,
         Archives archives,
         GraphPlacement placement,
@@ -42,12 +44,7 @@ public record Features(
             Environment machine) {
         var automation = new Automations(core);
         Events events = automation.events();
-        var reviews =
-                new Reviews(
-                        core,
-                        events,
-                        configuration.data().resolve("uploads"),
-                        Memories.interpreter());
+        var reviews = new Reviews(core, events, Memories.interpreter());
         var archives = new Archives(core, id);
         var tables =
                 new Tables(
@@ -59,6 +56,7 @@ public record Features(
                 automation,
                 reviews,
                 new Memories(core, reviews.standing()),
+                new Uploads(core, reviews.reviews(), configuration.data().resolve("uploads")),
                 new Sources(core, reviews, events, configuration.workers()),
                 archives,
                 new GraphPlacement(
@@ -74,7 +72,16 @@ public record Features(
 
     /** The order is stored: a move carries the states of their parts in it. */
     List<Feature> all() {
-        return List.of(automation, reviews, sources, archives, placement, tables, access, memories);
+        return List.of(
+                automation,
+                reviews,
+                sources,
+                archives,
+                placement,
+                tables,
+                access,
+                memories,
+                uploads);
     }
 
     /** What all features have of one kind. */

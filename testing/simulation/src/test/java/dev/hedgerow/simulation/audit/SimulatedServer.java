@@ -29,6 +29,7 @@ import dev.hedgerow.memory.Memories;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.reviews.Reviews;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.uploads.Uploads;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,10 +101,12 @@ final class SimulatedServer {
                         Duration.ofMinutes(1),
                         false);
         var automation = new Automations(core);
+        var reviews = new Reviews(core, automation.events(), Memories.interpreter());
         List<Feature> features =
                 List.of(
                         automation,
-                        new Reviews(core, automation.events(), uploads, Memories.interpreter()),
+                        reviews,
+                        new Uploads(core, reviews.reviews(), uploads),
                         new AccessControl(
                                 core,
                                 new AccessControl.Settings(hosts, Duration.ofDays(400), false)));

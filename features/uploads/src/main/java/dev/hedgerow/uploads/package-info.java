@@ -7,6 +7,6 @@
  * them.
  */
 @NullMarked
-package dev.hedgerow.reviews.imports;
+package dev.hedgerow.uploads;
 
 import org.jspecify.annotations.NullMarked;

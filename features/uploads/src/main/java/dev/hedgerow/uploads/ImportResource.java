@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews.imports;
+package dev.hedgerow.uploads;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Import;
@@ -62,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  * REST routes for imports of files, {@code /v1/imports}. The caller chooses the id of an import and
  * sends its files, asks for proposals, and loads the last one.
  */
-public final class ImportResource {
+final class ImportResource {
     private static final String ACTION = "import files";
     private static final Duration ANALYSIS_MAX = Duration.ofHours(1);
     private static final int ID_MAX = 64;
@@ -78,7 +78,7 @@ public final class ImportResource {
     private final ImportFolders folders;
     private final Ids ids;
 
-    public ImportResource(Core core, ReviewResource reviews, Path uploads) {
+    ImportResource(Core core, ReviewResource reviews, Path uploads) {
         this.core = core;
         this.reviews = reviews;
         Environment environment = core.environment();
@@ -86,7 +86,7 @@ public final class ImportResource {
         this.ids = new Ids(environment);
     }
 
-    public List<Route> routes() {
+    List<Route> routes() {
         return List.of(
                 Route.of(ImportEndpoints.SEND_IMPORT_FILE, this::receive)
                         .needs(Privilege.WRITE, ACTION)

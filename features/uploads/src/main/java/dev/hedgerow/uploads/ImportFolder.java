@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews.imports;
+package dev.hedgerow.uploads;
 
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.LoadRequest;

@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews.imports;
+package dev.hedgerow.uploads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews.imports;
+package dev.hedgerow.uploads;
 
 import dev.hedgerow.api.Import;
 import dev.hedgerow.imports.ProposedTable;

@@ -1,4 +1,4 @@
-package dev.hedgerow.server.live.reviews;
+package dev.hedgerow.server.live.uploads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
