@@ -29,7 +29,7 @@ export function GraphCard({ graph }: { graph: ProposedGraph }) {
                 {plural(graph.nodes, "node")} and {plural(graph.relationships, "relationship")}
             </h2>
             <p className="muted">
-                Read as {graph.format}. It becomes an open graph, which takes any labels and properties.
+                Read as {graph.format}. It goes into an open graph, which takes any labels and properties.
             </p>
             <Counts title="Labels" counts={graph.labels} />
             <Counts title="Types" counts={graph.types} />

@@ -55,7 +55,7 @@ public final class SchemaRules {
 
     private static List<SchemaRule> translated(Schema schema) {
         return labelRules(schema).stream()
-                .filter(rule -> rule.kind() != LabelRule.Kind.MERGE_POLICY)
+                .filter(rule -> !rule.kind().isOurs())
                 .map(rule ->
                         new SchemaRule(
                                 rule.name(),

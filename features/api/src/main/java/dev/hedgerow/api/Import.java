@@ -56,6 +56,8 @@ public final class Import {
      *     values must show it
      * @param sent the number of files that the caller has sent. If the node has another number, as
      *     after a failover, the request fails with {@code not_found}
+     * @param by for an open graph, the property that identifies the nodes of a label, or parallel
+     *     relationships of a type. The graph remembers it
      */
     public record ImportChoices(
             Optional<String> graph,
@@ -67,7 +69,8 @@ public final class Import {
             @Constraint(byDefault = "false") Optional<Boolean> sync,
             Optional<List<String>> nulls,
             Optional<DecimalMark> decimalMark,
-            Optional<Integer> sent) {}
+            Optional<Integer> sent,
+            Optional<Map<String, String>> by) {}
 
     /**
      * Decisions about a file.
@@ -146,7 +149,8 @@ public final class Import {
     /**
      * A request to load the last proposal.
      *
-     * @param on a branch that gets the rows directly. Its schema must have what the proposal needs
+     * @param on a branch that gets the rows directly. If the proposal was for it, its schema gets
+     *     what that needs
      * @param preview with {@code on}: whether the node only reports the changes, and keeps the
      *     files
      */

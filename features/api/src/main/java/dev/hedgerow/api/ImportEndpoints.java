@@ -45,8 +45,8 @@ public interface ImportEndpoints {
      * Proposes types, keys and relationships for the files. The request has decisions that take the
      * place of what the node would find. With {@code graph}, the rows are for a graph that exists,
      * and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher
-     * script, become a new open graph, and have no decisions. Its last event is called {@code
-     * proposal}.
+     * script, become a new open graph or update one, and have no decisions but {@code by} and
+     * {@code sync}. Its last event is called {@code proposal}.
      */
     Endpoint<ProposeImportRequest, Object> PROPOSE_IMPORT =
             Endpoint.post("/v1/imports/{import}/proposal", ProposeImportRequest.class, Object.class)

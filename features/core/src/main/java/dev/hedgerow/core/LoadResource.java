@@ -423,7 +423,8 @@ public final class LoadResource {
 
         @Override
         public Optional<LoadRequest.Tables> tables() {
-            return Optional.of(new LoadRequest.Tables(keys, textFiles)).filter(_ -> hasLabels);
+            return Optional.of(new LoadRequest.Tables(keys, textFiles, Optional.empty()))
+                    .filter(_ -> hasLabels);
         }
 
         private static Set<String> words(String text) {

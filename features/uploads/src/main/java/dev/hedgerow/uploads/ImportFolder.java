@@ -4,9 +4,6 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.imports.GraphFormat;
-import dev.hedgerow.imports.GraphRows;
-import dev.hedgerow.imports.ImportOptions;
-import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Clock;
@@ -16,6 +13,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -94,8 +92,19 @@ final class ImportFolder implements AutoCloseable {
         this.usedAt = clock.nanos();
     }
 
-    /** What a load needs of a proposal. The rest holds much memory. */
-    record Converted(Schema schema, Supplier<List<RowSource>> sources, LoadRequest.Mode mode) {}
+    /**
+     * What a load needs of a proposal. The rest holds much memory.
+     *
+     * @param schema that the graph is to have
+     * @param tables for an open graph that exists
+     * @param base the schema that the branch had, if the proposal is for a graph that exists
+     */
+    record Converted(
+            Schema schema,
+            Supplier<List<RowSource>> sources,
+            LoadRequest.Mode mode,
+            Optional<LoadRequest.Tables> tables,
+            Optional<Schema> base) {}
 
     static HedgerowException missing() {
         return HedgerowException.of(
@@ -322,48 +331,15 @@ final class ImportFolder implements AutoCloseable {
     }
 
     /**
-     * Makes a proposal for the files, which takes the place of the one before.
+     * Makes a proposal for tables, which takes the place of the one before.
      *
-     * @param inputs gives each file its options
-     * @param given the schema to use; that of the graph by default
-     * @param known exports the graph that gets the rows, and returns its schema; empty for a new
-     *     one
+     * @param reader gets the files, and a folder for the rows
      */
-    public Proposal propose(
-            Function<Path, InputFile> inputs,
-            ImportOptions options,
-            Optional<Schema> given,
-            Optional<Function<Path, Schema>> known) {
-        return convert(rows -> {
-            List<InputFile> all = paths().stream().map(inputs).toList();
-            Proposal made;
-            if (known.isEmpty()) {
-                made =
-                        given.isPresent()
-                                ? Proposal.of(all, given.get(), options, rows)
-                                : Proposal.of(all, options, rows);
-            } else {
-                Path export = rows.resolve("current.jsonl");
-                Schema schema = given.orElse(known.get().apply(export));
-                var update =
-                        new ImportOptions(
-                                options.repeated(),
-                                options.missing(),
-                                options.sync(),
-                                Optional.of(export));
-                made = Proposal.of(all, schema, update, rows);
-            }
-            proposal =
-                    Optional.of(
-                            new Converted(
-                                    made.schema(),
-                                    made.rows(),
-                                    options.sync()
-                                            ? LoadRequest.Mode.SYNC
-                                            : LoadRequest.Mode.MERGE));
-            skipped = made.rejected();
-            return made;
-        });
+    Proposal propose(
+            BiFunction<List<Path>, Path, Proposal> reader, Function<Proposal, Converted> load) {
+        Proposal made = proposeAny(reader, load);
+        skipped = made.rejected();
+        return made;
     }
 
     /** The format of the files, unless they are tables. */
@@ -377,18 +353,18 @@ final class ImportFolder implements AutoCloseable {
         });
     }
 
-    /**
-     * Like {@link #propose} for files with a {@link #format}. The reader gets them, and a folder
-     * for the rows.
-     */
-    GraphRows proposeGraph(BiFunction<List<Path>, Path, GraphRows> reader) {
+    /** Like {@link #propose}, also for files with a {@link #format}. */
+    <T> T proposeAny(BiFunction<List<Path>, Path, T> reader, Function<T, Converted> load) {
         return convert(rows -> {
-            GraphRows made = reader.apply(paths(), rows);
-            proposal =
-                    Optional.of(
-                            new Converted(made.schema(), made.sources(), LoadRequest.Mode.MERGE));
+            T made = reader.apply(paths(), rows);
+            proposal = Optional.of(load.apply(made));
             return made;
         });
+    }
+
+    /** The schema that the last proposal gives the graph. */
+    String schema() {
+        return preview(made -> Schemas.print(made.schema()));
     }
 
     List<Path> paths() {

@@ -1,6 +1,7 @@
 package dev.hedgerow.uploads;
 
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.core.Core;
@@ -8,6 +9,7 @@ import dev.hedgerow.core.GraphResource;
 import dev.hedgerow.core.LoadEvents;
 import dev.hedgerow.core.LoadResource;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.SchemaResource;
 import dev.hedgerow.files.RowSource;
@@ -18,6 +20,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.reviews.ReviewResource;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
@@ -32,6 +35,10 @@ import java.util.function.LongConsumer;
  */
 final class ImportLoad {
     private static final Duration CHECK = Duration.ofSeconds(1);
+    private static final String CHANGE_SCHEMA = "change the schema for an import";
+
+    /** A crash leaves the branch of a preview for a day. */
+    private static final Lifetime TRIAL = new Lifetime(Optional.of(86_400), Optional.empty());
 
     private final Core core;
     private final ReviewResource reviews;
@@ -41,9 +48,11 @@ final class ImportLoad {
 
     /**
      * @param branch of a graph that exists, which gets the rows
+     * @param draft the name for a new branch
      * @param progress of the client
      */
-    public record Request(String graph, String branch, String message, Progress progress) {}
+    public record Request(
+            String graph, String branch, String draft, String message, Progress progress) {}
 
     /**
      * What was loaded.
@@ -101,13 +110,101 @@ final class ImportLoad {
         return folder.load(
                 request.graph() + "@" + request.branch(),
                 proposal ->
-                        new Loaded(load(proposal, request.branch(), _ -> {}), Optional.empty()));
+                        new Loaded(
+                                write(
+                                        proposal,
+                                        request.branch(),
+                                        _ -> {},
+                                        changesSchema(proposal, request.branch())),
+                                Optional.empty()));
     }
 
-    /** What {@link #commit} would change. */
+    /**
+     * What {@link #commit} would change. Rows that need other types are tried on a branch, which is
+     * deleted again.
+     */
     public Loaded preview() {
-        return folder.preview(proposal ->
-                new Loaded(load(proposal, request.branch(), _ -> {}, true), Optional.empty()));
+        return folder.preview(proposal -> {
+            if (!changesSchema(proposal, request.branch()) || proposal.tables().isPresent()) {
+                return new Loaded(
+                        load(proposal, request.branch(), _ -> {}, true), Optional.empty());
+            }
+            String draft = request.draft();
+            core.branches()
+                    .create(
+                            principal,
+                            request.graph(),
+                            draft,
+                            new ViewAddress.Head(request.branch()),
+                            Optional.of(TRIAL),
+                            _ -> false);
+            try {
+                migrate(proposal, draft, _ -> {});
+                return new Loaded(load(proposal, draft, _ -> {}, true), Optional.empty());
+            } finally {
+                delete(draft);
+            }
+        });
+    }
+
+    /**
+     * Whether the branch needs the schema of the proposal, which the caller may then give it.
+     *
+     * @throws HedgerowException WRONG_STATE if that would undo a change since the proposal
+     */
+    private boolean changesSchema(ImportFolder.Converted proposal, String branch) {
+        String wanted = Schemas.print(proposal.schema());
+        String base = proposal.base().map(Schemas::print).orElse(wanted);
+        String now =
+                Schemas.print(
+                        core.authorizer()
+                                .graph(principal, Privilege.READ, CHANGE_SCHEMA, request.graph())
+                                .schema(branch));
+        if (wanted.equals(base) || wanted.equals(now)) {
+            return false;
+        }
+        if (!now.equals(base)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The schema of %s@%s is not that of the proposal any more: import the files again"
+                            .formatted(request.graph(), branch));
+        }
+        var _ =
+                core.authorizer()
+                        .change(
+                                principal,
+                                Privilege.SCHEMA,
+                                CHANGE_SCHEMA,
+                                request.graph(),
+                                branch);
+        return true;
+    }
+
+    /**
+     * A typed graph needs its types first. An open one notes the import last, so that a bad file
+     * changes nothing.
+     */
+    private WriteResult write(
+            ImportFolder.Converted proposal,
+            String branch,
+            LongConsumer progress,
+            boolean changesSchema) {
+        if (changesSchema && proposal.tables().isEmpty()) {
+            migrate(proposal, branch, progress);
+        }
+        WriteResult written = load(proposal, branch, progress);
+        if (changesSchema && proposal.tables().isPresent()) {
+            Schema now =
+                    core.authorizer()
+                            .graph(principal, Privilege.READ, CHANGE_SCHEMA, request.graph())
+                            .schema(branch);
+            migrate(
+                    OpenImport.withNotesOf(proposal.schema(), now),
+                    Optional.of(now.version()),
+                    branch,
+                    progress);
+        }
+        return written;
     }
 
     /** Writes the rows to a new branch of the graph, and asks for its merge into main. */
@@ -115,7 +212,7 @@ final class ImportLoad {
         return folder.load(
                 "a new branch of " + request.graph(),
                 proposal -> {
-                    String branch = request.branch();
+                    String branch = request.draft();
                     core.branches().create(principal, request.graph(), branch, ViewAddress.MAIN);
                     try {
                         return core.branches()
@@ -132,8 +229,12 @@ final class ImportLoad {
     }
 
     private Loaded propose(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
-        migrate(proposal, branch, progress);
-        WriteResult written = load(proposal, branch, progress);
+        WriteResult written =
+                write(
+                        proposal,
+                        branch,
+                        progress,
+                        proposal.base().isEmpty() || changesSchema(proposal, branch));
         if (written.counts().isEmpty()) {
             delete(branch);
             return new Loaded(written, Optional.empty());
@@ -152,9 +253,14 @@ final class ImportLoad {
     }
 
     private void migrate(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
+        migrate(proposal.schema(), Optional.empty(), branch, progress);
+    }
+
+    private void migrate(
+            Schema wanted, Optional<Integer> ifVersion, String branch, LongConsumer progress) {
         var schema =
                 new SchemaResource.Change(
-                        branch, Schemas.print(proposal.schema()), request.graph());
+                        branch, Schemas.print(wanted), request.graph(), ifVersion, false);
         Optional<Operation> operation =
                 core.schemas()
                         .apply(principal, request.graph(), schema, Optional.empty())
@@ -223,7 +329,8 @@ final class ImportLoad {
                             request.message(),
                             Optional.empty(),
                             reports,
-                            proposal.mode());
+                            proposal.mode(),
+                            proposal.tables());
             WriteResult written =
                     isPreview
                             ? core.loads().preview(principal, request.graph(), load)

@@ -23,6 +23,7 @@ import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.GraphRows;
@@ -203,38 +204,48 @@ final class ImportResource {
             ImportChoices body,
             ImportFolder folder,
             InputFile.Progress progress) {
-        if (body.graph().isPresent()
-                || !(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
+        if (!(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
                 || body.schema().isPresent()
-                || body.sync().orElse(false)
+                || (body.sync().orElse(false) && body.graph().isEmpty())
                 || !body.nulls().orElse(List.of()).isEmpty()
                 || body.decimalMark().isPresent()
                 || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
                 || body.missing().equals(Optional.of(Import.MissingNode.SKIP))) {
             throw Call.invalid(
-                    "The files are %s, which becomes a new graph as it is: choose a name that is free, and no options"
+                    "The files are %s, which is imported as it is: leave out options and mappings"
                             .formatted(format.title()));
         }
-        GraphRows read =
-                folder.proposeGraph((files, rows) ->
-                        format == GraphFormat.CYPHER
-                                ? ScriptSandbox.run(
-                                        core.engine(),
-                                        principal,
-                                        files,
-                                        rows,
-                                        progress,
-                                        folder::isCancelled)
-                                : format.read(
-                                        files,
-                                        file -> separator(file, body, folder),
-                                        rows,
-                                        progress));
-        if (read.nodes() == 0 && Schemas.print(read.schema()).equals(Schemas.OPEN)) {
-            throw HedgerowException.of(
-                    Failure.ROWS_INVALID,
-                    "The files are %s without any node".formatted(format.title()));
+        Optional<OpenImport> existing =
+                current(principal, body).map(schema -> new OpenImport(schema, by(body)));
+        if (existing.filter(graph -> !graph.schema().isOpen()).isPresent()) {
+            throw Call.invalid(
+                    "The files are %s, which only an open graph takes, and %s is typed: choose a name that is free"
+                            .formatted(format.title(), body.graph().orElseThrow()));
         }
+        String source = folder.use(() -> folder.nameOf(folder.paths().getFirst()));
+        GraphRows read =
+                folder.proposeAny(
+                        (files, rows) ->
+                                withNodes(
+                                        format == GraphFormat.CYPHER
+                                                ? ScriptSandbox.run(
+                                                        core.engine(),
+                                                        principal,
+                                                        files,
+                                                        rows,
+                                                        progress,
+                                                        folder::isCancelled)
+                                                : format.read(
+                                                        files,
+                                                        file -> separator(file, body, folder),
+                                                        rows,
+                                                        progress),
+                                        existing.isPresent()),
+                        made ->
+                                existing.map(graph -> graph.update(made, source, mode(body)))
+                                        .orElseGet(() ->
+                                                new OpenImport(made.schema(), by(body))
+                                                        .creation(made, source)));
         var graph =
                 new Import.ProposedGraph(
                         read.format(),
@@ -242,9 +253,13 @@ final class ImportResource {
                         read.relationships(),
                         read.labels(),
                         read.types(),
-                        read.notes());
+                        Stream.concat(
+                                        read.notes().stream(),
+                                        existing.stream()
+                                                .flatMap(each -> each.leftOut(read).stream()))
+                                .toList());
         return new ImportProposal(
-                Schemas.print(read.schema()),
+                folder.schema(),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -255,57 +270,77 @@ final class ImportResource {
                 Optional.of(graph));
     }
 
+    /** An empty file is more likely a failed export than the wish to delete everything. */
+    private static GraphRows withNodes(GraphRows read, boolean isUpdate) {
+        if (read.nodes() == 0 && (isUpdate || Schemas.print(read.schema()).equals(Schemas.OPEN))) {
+            throw HedgerowException.of(
+                    Failure.ROWS_INVALID,
+                    "The files are %s without any node".formatted(read.format()));
+        }
+        return read;
+    }
+
+    /** The schema of the branch that gets the rows; empty for a new graph. */
+    private Optional<Schema> current(Principal principal, ImportChoices body) {
+        return body.graph()
+                .map(graph ->
+                        core.authorizer()
+                                .graph(principal, Privilege.READ, ACTION, graph)
+                                .schema(Parameters.branch(body.on())));
+    }
+
+    private static Map<String, String> by(ImportChoices body) {
+        return body.by().orElse(Map.of());
+    }
+
+    private static LoadRequest.Mode mode(ImportChoices body) {
+        return body.sync().orElse(false) ? LoadRequest.Mode.SYNC : LoadRequest.Mode.MERGE;
+    }
+
     private ImportProposal proposedTables(
             Principal principal,
             ImportChoices body,
             ImportFolder folder,
             InputFile.Progress progress) {
-        ResourceAccount account = ResourceAccount.current();
-        Map<String, FileChoice> choices = body.files().orElse(Map.of());
-        choices.forEach(ImportResource::checkArchive);
-        String branch = Parameters.branch(body.on());
-        var options =
-                new ImportOptions(
-                        body.repeated()
-                                .map(Enum::name)
-                                .map(RepeatedKeys::valueOf)
-                                .orElse(RepeatedKeys.LAST),
-                        body.missing()
-                                .map(Enum::name)
-                                .map(MissingNodes::valueOf)
-                                .orElse(MissingNodes.CREATE),
-                        body.sync().orElse(false),
-                        Optional.empty());
-
+        body.files().orElse(Map.of()).forEach(ImportResource::checkArchive);
+        Optional<Schema> current = current(principal, body);
+        Optional<OpenImport> open =
+                current.filter(Schema::isOpen).map(schema -> new OpenImport(schema, by(body)));
+        if (open.isPresent() ? body.schema().isPresent() : !by(body).isEmpty()) {
+            throw Call.invalid(
+                    open.isPresent()
+                            ? "An open graph takes tables without a schema: leave that out"
+                            : "Tables become a typed graph, whose schema has their keys: leave --by out");
+        }
         Proposal proposal =
                 folder.propose(
-                        path -> {
-                            String name = folder.nameOf(path);
-                            InputFile file =
-                                    input(
-                                            path,
-                                            Optional.ofNullable(choices.get(name)),
-                                            body,
-                                            progress);
-                            return folder.archiveOf(name)
-                                    .map(choices::get)
-                                    .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
-                                    .map(shared -> file.withShared(dialect(Optional.of(shared))))
-                                    .orElse(file);
+                        (paths, rows) -> {
+                            List<InputFile> files =
+                                    paths.stream()
+                                            .map(path -> input(path, folder, body, progress))
+                                            .toList();
+                            return open.isPresent()
+                                    ? Proposal.of(
+                                            files.stream().map(open.get()::keyed).toList(),
+                                            options(body, Optional.empty()),
+                                            rows)
+                                    : typed(principal, body, files, rows);
                         },
-                        options,
-                        body.schema().map(text -> Schemas.parse("schema", text)),
-                        body.graph()
-                                .map(graph ->
-                                        export ->
-                                                account.offCpu(() ->
-                                                        export(principal, graph, branch, export))));
+                        made ->
+                                open.map(graph -> graph.update(made, mode(body)))
+                                        .orElseGet(() ->
+                                                new ImportFolder.Converted(
+                                                        made.schema(),
+                                                        made.rows(),
+                                                        mode(body),
+                                                        Optional.empty(),
+                                                        current)));
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
         proposal.inputs().stream()
                 .limit(SAMPLED_FILES_MAX)
                 .forEach(file -> samples.put(file.name(), file.first(SAMPLE)));
         return new ImportProposal(
-                Schemas.print(proposal.schema()),
+                folder.schema(),
                 proposal.tables(),
                 proposal.problems(),
                 proposal.losses(),
@@ -314,6 +349,53 @@ final class ImportResource {
                 proposal.queries(),
                 samples,
                 Optional.empty());
+    }
+
+    private Proposal typed(
+            Principal principal, ImportChoices body, List<InputFile> files, Path rows) {
+        Optional<Schema> given = body.schema().map(text -> Schemas.parse("schema", text));
+        if (body.graph().isEmpty()) {
+            ImportOptions options = options(body, Optional.empty());
+            return given.isPresent()
+                    ? Proposal.of(files, given.get(), options, rows)
+                    : Proposal.of(files, options, rows);
+        }
+        Path export = rows.resolve("current.jsonl");
+        Schema own =
+                ResourceAccount.current()
+                        .offCpu(() ->
+                                export(
+                                        principal,
+                                        body.graph().orElseThrow(),
+                                        Parameters.branch(body.on()),
+                                        export));
+        return Proposal.of(files, given.orElse(own), options(body, Optional.of(export)), rows);
+    }
+
+    private static ImportOptions options(ImportChoices body, Optional<Path> export) {
+        return new ImportOptions(
+                body.repeated()
+                        .map(Enum::name)
+                        .map(RepeatedKeys::valueOf)
+                        .orElse(RepeatedKeys.LAST),
+                body.missing()
+                        .map(Enum::name)
+                        .map(MissingNodes::valueOf)
+                        .orElse(MissingNodes.CREATE),
+                body.sync().orElse(false),
+                export);
+    }
+
+    private static InputFile input(
+            Path path, ImportFolder folder, ImportChoices body, InputFile.Progress progress) {
+        Map<String, FileChoice> choices = body.files().orElse(Map.of());
+        String name = folder.nameOf(path);
+        InputFile file = input(path, Optional.ofNullable(choices.get(name)), body, progress);
+        return folder.archiveOf(name)
+                .map(choices::get)
+                .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
+                .map(shared -> file.withShared(dialect(Optional.of(shared))))
+                .orElse(file);
     }
 
     private static void checkArchive(String name, FileChoice choice) {
@@ -418,9 +500,8 @@ final class ImportResource {
                                     folder,
                                     new ImportLoad.Request(
                                             body.graph(),
-                                            body.on().isPresent()
-                                                    ? Parameters.branch(body.on())
-                                                    : prefix + "import-" + shortId(),
+                                            Parameters.branch(body.on()),
+                                            prefix + "import-" + shortId(),
                                             body.message().orElse("Import files"),
                                             progress));
                     ImportLoad.Loaded loaded = run(load, body);

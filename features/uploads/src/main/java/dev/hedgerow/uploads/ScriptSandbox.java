@@ -11,6 +11,7 @@ import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.embeddings.Models;
 import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -172,8 +174,14 @@ final class ScriptSandbox implements Access {
                     counts("MATCH (n) UNWIND labels(n) AS name RETURN name, count(*)"),
                     counts("MATCH ()-[r]->() RETURN type(r), count(*)"),
                     notes,
+                    Optional.empty(),
                     view.schema(),
-                    () -> List.of(JsonLines.open(file)));
+                    () ->
+                            List.of(
+                                    JsonLines.of(
+                                            RowSource.bytes(file),
+                                            "the graph of the script",
+                                            OptionalLong.of(file.toFile().length()))));
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The rows of the script cannot be written");
         }

@@ -76,11 +76,28 @@ public record LoadRequest(
      *     label, the default is that of its uniqueness constraint, or else {@code id}.
      * @param textFiles the names of the sources that have only texts, whose types are inferred by
      *     column
+     * @param snapshot if the sources have a graph instead of tables
      */
-    public record Tables(Map<String, String> keys, List<String> textFiles) {
+    public record Tables(
+            Map<String, String> keys, List<String> textFiles, Optional<Snapshot> snapshot) {
         public Tables {
             keys = Collections.unmodifiableMap(new TreeMap<>(keys));
             textFiles = List.copyOf(textFiles);
+        }
+    }
+
+    /**
+     * A graph as stored rows, whose ids only connect its relationships with its nodes. A node is
+     * found by the key of one of its labels, for which there is no default. A row replaces all
+     * properties, and parallel relationships without a key are compared as a multiset.
+     *
+     * @param labels those of the rows, and any others that a sync covers
+     * @param types of relationships, likewise
+     */
+    public record Snapshot(List<String> labels, List<String> types) {
+        public Snapshot {
+            labels = labels.stream().distinct().sorted().toList();
+            types = types.stream().distinct().sorted().toList();
         }
     }
 

@@ -4,6 +4,7 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
  * @param types the number of relationships that have each
  * @param notes what the graph keeps differently from the files
  * @param sources opens the rows for a load
+ * @param key the property by which the format identifies nodes, if it has stable ids
  */
 public record GraphRows(
         String format,
@@ -22,5 +24,6 @@ public record GraphRows(
         Map<String, Long> labels,
         Map<String, Long> types,
         List<String> notes,
+        Optional<String> key,
         Schema schema,
         Supplier<List<RowSource>> sources) {}

@@ -72,7 +72,7 @@ public final class Proposal {
         if (schema.isOpen()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Tables become the types of a typed graph, and this is an open graph. Import them into a new graph, or read them with LOAD CSV.");
+                    "Tables become the types of a new typed graph, and this schema is open: leave it out, or create the open graph first");
         }
         return of(
                 files,

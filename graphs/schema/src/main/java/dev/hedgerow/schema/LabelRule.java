@@ -9,13 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An index, a constraint or a merge policy of an open graph.
+ * An index, a constraint, a merge policy or a note of an import in an open graph.
  *
  * @param name unique in its schema. An empty one is replaced by a hash of the rule, so branches
  *     agree on it.
  * @param isOfNodes whether {@code label} is a label, or else a relationship type
  * @param argument the allowed {@linkplain OpenValues#type types} with {@code " | "} between them,
- *     the policy in small letters, or {@code with} and a {@link #leader}; else empty
+ *     the policy in small letters, or {@code with} and a {@link #leader}, or the source of an
+ *     import; else empty
  * @param options of a full-text or vector index
  */
 public record LabelRule(
@@ -53,7 +54,11 @@ public record LabelRule(
                                             properties,
                                             argument + String.join("\0", options.otherLabels()))));
             name =
-                    (kind.isIndex() ? "index_" : kind.isConstraint() ? "constraint_" : "merge_")
+                    (kind.isIndex()
+                                    ? "index_"
+                                    : kind.isConstraint()
+                                            ? "constraint_"
+                                            : kind == Kind.IMPORTED ? "import_" : "merge_")
                             + hash.substring(0, HASH_CHARACTERS);
         }
     }
@@ -70,7 +75,9 @@ public record LabelRule(
         KEY("key constraint"),
         EXISTENCE("existence constraint"),
         PROPERTY_TYPE("type constraint"),
-        MERGE_POLICY("merge policy");
+        MERGE_POLICY("merge policy"),
+        /** An import has had the label or type, with the key property if there is one. */
+        IMPORTED("note of an import");
 
         private final String words;
 
@@ -89,7 +96,12 @@ public record LabelRule(
 
         /** Whether rows can violate it. */
         public boolean isConstraint() {
-            return !isIndex() && this != MERGE_POLICY;
+            return !isIndex() && !isOurs();
+        }
+
+        /** Whether Neo4j has no such rule, so that Cypher does not show it. */
+        public boolean isOurs() {
+            return this == MERGE_POLICY || this == IMPORTED;
         }
 
         public boolean isUnique() {
@@ -206,7 +218,7 @@ public record LabelRule(
         return "%s%s on %s(%s)%s"
                 .formatted(
                         kind,
-                        kind == Kind.MERGE_POLICY ? "" : " '" + name + "'",
+                        kind.isOurs() ? "" : " '" + name + "'",
                         String.join("|", labels()),
                         String.join(", ", properties),
                         argument.isEmpty() ? "" : ": " + argument);

@@ -213,6 +213,17 @@ public final class Schema {
         return labelRules;
     }
 
+    /** The property by which the imports of an open graph have identified the nodes of a label. */
+    public Optional<String> importedKey(String label) {
+        return labelRules().stream()
+                .filter(rule ->
+                        rule.kind() == LabelRule.Kind.IMPORTED
+                                && rule.isOfNodes()
+                                && rule.label().equals(label))
+                .flatMap(rule -> rule.properties().stream())
+                .findFirst();
+    }
+
     /**
      * The rules that the nodes or relationships of an open graph can violate, by name. Indexes, of
      * which there can be thousands, are none.

@@ -134,6 +134,15 @@ final class PageExamplesTest {
     }
 
     @Test
+    void pageAboutSnapshotsWorksAsWritten(@TempDir Path files) throws IOException {
+        var examples = new ArrayList<>(examples("docs/how-to/versions/snapshots.md"));
+        examples.add(new Example(0, "hedgerow graph delete code --yes", ""));
+
+        assertThat(examples).hasSizeGreaterThan(8);
+        assertThat(PageExamples.run(node, files, examples)).isEmpty();
+    }
+
+    @Test
     @LongTier
     void pageAboutAutomationWorksAsWritten() throws IOException {
         var examples = new ArrayList<>(examples("docs/how-to/operations/automation.md"));

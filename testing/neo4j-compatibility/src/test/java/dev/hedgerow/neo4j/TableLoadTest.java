@@ -179,6 +179,8 @@ final class TableLoadTest {
     private void compare(GraphClient graph, Database oracle, String id) throws IOException {
         String mode = pick(List.of("merge", "replace", "insert", "sync"));
         boolean isKeyed = mode.equals("sync") || random.nextBoolean();
+        // A node that loses its label in a sync also loses the relationships that the table lacks.
+        var _ = oracle.apply("MATCH (:A)-[e:R]->(:B) SET e.covered = true");
         var nodes = new ArrayList<String>();
         for (String label : List.of("A", "B")) {
             List<String> known = ids(oracle, label);
@@ -202,6 +204,7 @@ final class TableLoadTest {
         if (!edges.rows().isEmpty()) {
             mergeEdges(oracle, edges, mode, isKeyed);
         }
+        var _ = oracle.apply("MATCH ()-[e]->() REMOVE e.covered");
         var options =
                 new Load.Options(
                         mode,
@@ -296,7 +299,7 @@ final class TableLoadTest {
         if (mode.equals("sync")) {
             var _ =
                     oracle.apply(
-                            "MATCH (a:A)-[e:R]->(b:B) WHERE e.k IS NOT NULL AND NOT [a.id, b.id, e.k] IN [row IN %s | [row.from, row.to, row.k]] DELETE e"
+                            "MATCH (a)-[e:R]->(b) WHERE e.covered AND e.k IS NOT NULL AND NOT [a.id, b.id, e.k] IN [row IN %s | [row.from, row.to, row.k]] DELETE e"
                                     .formatted(table.unwind()));
         }
     }

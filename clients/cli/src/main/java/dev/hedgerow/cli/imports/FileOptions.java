@@ -8,6 +8,7 @@ import dev.hedgerow.imports.InputFile.TableColumn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +69,15 @@ final class FileOptions {
             description = "Leave out rows that cannot be read, and write them to GRAPH.rejected")
     boolean skipBadRows;
 
+    @Option(
+            names = "--by",
+            paramLabel = "LABEL=PROPERTY",
+            description =
+                    "In an open graph, the property that identifies the nodes of a label; the graph remembers it")
+    Map<String, String> by = new LinkedHashMap<>();
+
     boolean isGiven() {
-        return separator != null || isGivenBesidesSeparator();
+        return !by.isEmpty() || separator != null || isGivenBesidesSeparator();
     }
 
     boolean isGivenBesidesSeparator() {

@@ -73,7 +73,10 @@ public final class GraphConversion {
         }
         commit = found.commit();
         open = Schemas.parse(found.graph(), found.text());
-        rules = open.labelRules();
+        rules =
+                open.labelRules().stream()
+                        .filter(rule -> rule.kind() != LabelRule.Kind.IMPORTED)
+                        .toList();
     }
 
     /**

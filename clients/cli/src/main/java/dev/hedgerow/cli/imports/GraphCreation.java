@@ -94,7 +94,7 @@ final class GraphCreation {
     /** An empty graph would make the next run an update, whose schema cannot change freely. */
     private WriteResult loaded() {
         try {
-            return upload.load(context.address().branch(), false);
+            return upload.load(false);
         } catch (RuntimeException e) {
             session.node().graphs().delete(context.address().graph());
             throw e;

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The import of files that describe a graph. */
-record GraphFileImport(ImportContext context, List<Path> files, Optional<String> separator) {
+record GraphFileImport(
+        ImportContext context, List<Path> files, Optional<String> separator, boolean exists) {
     private static final int NAMES_MAX = 20;
 
     /**
@@ -43,6 +44,9 @@ record GraphFileImport(ImportContext context, List<Path> files, Optional<String>
             Proposal proposal = propose(upload);
             Function<Optional<WriteResult>, Result> result =
                     written -> new Result(name, proposal.schema(), proposal.graph(), written);
+            if (exists) {
+                return update(upload, proposal, result);
+            }
             if (!session.json() || !context.rules().yes()) {
                 var _ =
                         session.answer(
@@ -79,6 +83,34 @@ record GraphFileImport(ImportContext context, List<Path> files, Optional<String>
         }
     }
 
+    private int update(
+            GraphImport upload, Proposal proposal, Function<Optional<WriteResult>, Result> result)
+            throws IOException {
+        Session session = context.session();
+        // Only a reader needs the preview, which costs as much as the load.
+        if (!context.rules().yes()) {
+            WriteResult preview = context.load(upload, true);
+            var _ =
+                    session.answer(
+                            result.apply(Optional.of(preview)),
+                            _ -> {
+                                print(proposal.graph());
+                                new ProposalText(session).changes(preview);
+                            });
+            if (preview.counts().isEmpty()) {
+                return 0;
+            }
+            if (!context.confirmsChange()) {
+                return 1;
+            }
+        } else if (!session.json()) {
+            print(proposal.graph());
+        }
+        WriteResult written = context.load(upload, false);
+        return session.answer(
+                result.apply(Optional.of(written)), _ -> context.printWritten(written));
+    }
+
     private Proposal propose(GraphImport upload) {
         var separators = new HashMap<String, Import.FileChoice>();
         for (Path file : files) {
@@ -89,16 +121,17 @@ record GraphFileImport(ImportContext context, List<Path> files, Optional<String>
         }
         var choices =
                 new Import.ImportChoices(
-                        Optional.empty(),
+                        Optional.of(context.address().graph()).filter(_ -> exists),
                         Optional.of(separators),
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.of(context.address().branch()).filter(_ -> exists),
+                        Optional.empty(),
+                        Optional.of(exists && context.rules().sync()),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of(files.size()));
+                        Optional.of(files.size()),
+                        Optional.of(context.rules().by()));
         try {
             return upload.propose(choices, Proposal.class);
         } finally {

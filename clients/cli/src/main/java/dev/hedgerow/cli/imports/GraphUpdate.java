@@ -1,18 +1,15 @@
 package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.api.Counts;
-import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.api.Schema.Plan;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
@@ -52,7 +49,7 @@ final class GraphUpdate {
                             .formatted(context.address()),
                     plan.refusals());
         }
-        WriteResult preview = preview(plan, text);
+        WriteResult preview = upload.load(true);
         upload.keepRejected(proposal);
         if (!session.json()) {
             new ProposalText(session).print(proposal, plan.steps(), preview);
@@ -65,15 +62,7 @@ final class GraphUpdate {
         if (plan.steps().isEmpty() && preview.counts().isEmpty()) {
             return session.json() && rules.yes() ? answer(proposal, plan, preview) : 0;
         }
-        char answer =
-                context.ask(
-                        "Change the graph %s? [Y]es, [n]o:".formatted(context.address()),
-                        "change the graph " + context.address());
-        if (answer != 'y') {
-            session.print("Nothing was written.");
-            return 1;
-        }
-        return write(proposal, plan, text);
+        return context.confirmsChange() ? write(proposal, plan, text) : 1;
     }
 
     /** Earlier files decided the keys and types, and nobody reads the notes of a daily job. */
@@ -137,20 +126,14 @@ final class GraphUpdate {
     }
 
     private int write(TableProposal proposal, Plan plan, String text) throws IOException {
-        if (!plan.steps().isEmpty()) {
-            apply(text, branch);
+        WriteResult written = upload.load(false);
+        if (!plan.steps().isEmpty() && !text.startsWith(Schemas.OPEN)) {
             Files.writeString(context.schemaFile(), text);
         }
-        WriteResult written = upload.load(branch, false);
         if (session.json()) {
             return answer(proposal, plan, written);
         }
-        session.paragraph(
-                "Wrote %s as one commit: %s at %s"
-                        .formatted(
-                                CellFormat.changes(written.counts()),
-                                context.address(),
-                                written.commit()));
+        context.printWritten(written);
         return 0;
     }
 
@@ -188,36 +171,5 @@ final class GraphUpdate {
                 Optional.of(context.schemaFile().toString()),
                 Optional.empty(),
                 Optional.empty());
-    }
-
-    /** What a load would change; with another schema, on a branch that is deleted again. */
-    private WriteResult preview(Plan plan, String text) {
-        if (plan.steps().isEmpty()) {
-            return upload.load(branch, true);
-        }
-        String trial = "import-" + new Ids(session.environment()).body();
-        graph.createBranch(trial, branch);
-        try {
-            apply(text, trial);
-            return upload.load(trial, true);
-        } finally {
-            graph.deleteBranch(trial);
-        }
-    }
-
-    private void apply(String text, String on) {
-        Optional<Operation> operation = graph.applySchema(request(text, on)).operation();
-        if (operation.isEmpty()) {
-            return;
-        }
-        Operation ended = session.node().operations().watch(operation.get().id(), _ -> {});
-        if (!ended.succeeded()) {
-            throw HedgerowException.of(
-                    Failure.SCHEMA_INVALID,
-                    "The schema of %s could not be changed: see %s"
-                            .formatted(
-                                    context.address(),
-                                    session.quotedCommand("operation show " + ended.id())));
-        }
     }
 }

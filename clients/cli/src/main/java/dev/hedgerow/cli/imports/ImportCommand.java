@@ -39,7 +39,7 @@ public final class ImportCommand {
             loads the files. If GRAPH.pg exists, it is used. A later import of newer files shows
             what changes. Columns are mapped as with 'hedgerow load'. Cypher scripts, the exports
             of APOC, Kuzu and LDBC, GML, GEXF, edge lists, node-link JSON and triples become
-            an open graph. Markdown and the file of the MCP memory server are added to a memory.
+            an open graph, or update one. Markdown and the MCP memory file are added to a memory.
             A directory or a ZIP archive stands for its files.
 
             Examples:
@@ -47,6 +47,7 @@ public final class ImportCommand {
               hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
               hedgerow import shop customers.csv --sync
               hedgerow import movies movies.cypher
+              hedgerow import code@feature graph.json --sync
               hedgerow import memory MEMORY.md --scope-from-git --open ~/memory
               HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
               NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
@@ -108,17 +109,18 @@ public final class ImportCommand {
             throws IOException {
         database.requireFor(files.getFirst());
         boolean hasOptions = Stream.of(repeated, mark, nulls).anyMatch(Objects::nonNull);
-        hasOptions |=
-                sync || missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
+        hasOptions |= missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
-            hasOptions |= fileOptions.isGiven() || scopes.isGiven();
+            hasOptions |= sync || fileOptions.isGiven() || scopes.isGiven();
             return copy(graphAddress, files, database, exists(graphAddress), hasOptions);
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<String> paths = unpacked(expanded(files), folder.path());
             List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark);
-            var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
+            var rules =
+                    new ImportContext.Rules(
+                            yes, sync, missing, Optional.ofNullable(repeated), fileOptions.by);
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             return files(of, inputs, scopes, fileOptions, hasOptions);
@@ -135,7 +137,7 @@ public final class ImportCommand {
         ImportContext context = of.apply(inputs);
         if (MemoryImport.takes(inputs, scopes)) {
             return new MemoryImport(context, scopes.scope(session))
-                    .run(hasOptions || fileOptions.isGiven());
+                    .run(hasOptions || context.rules().sync() || fileOptions.isGiven());
         }
         boolean exists = exists(context.address());
         Optional<GraphFormat> format = fileOptions.format(inputs);
@@ -170,19 +172,15 @@ public final class ImportCommand {
                     "The files are %s, which is imported as it is: leave out options and mappings"
                             .formatted(format.title()));
         }
-        if (exists || context.address().at().isPresent()) {
+        if (!exists && context.address().at().isPresent()) {
             throw UsageErrors.of(
-                    "The files are %s, which becomes a new graph: choose a name that is free, without a branch%s"
-                            .formatted(
-                                    format.title(),
-                                    format == GraphFormat.CYPHER
-                                            ? ", or run 'hedgerow shell GRAPH < FILE'"
-                                            : ""));
+                    "There is no graph %s: to create it, leave out the branch"
+                            .formatted(context.address().graph()));
         }
         if (paths.stream().map(Path::getFileName).distinct().count() < paths.size()) {
             throw UsageErrors.of("Two of the files have the same name: rename one");
         }
-        return new GraphFileImport(context, paths, separator).run();
+        return new GraphFileImport(context, paths, separator, exists).run();
     }
 
     /** A directory stands for its files and those of its subdirectories, except hidden ones. */

@@ -2,11 +2,14 @@ package dev.hedgerow.cli.imports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
@@ -25,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** One run of {@code import}: its arguments, and what all kinds of imports do. */
@@ -40,7 +44,12 @@ record ImportContext(
      *
      * @param chosen the value of {@code --repeated}, if it is given
      */
-    record Rules(boolean yes, boolean sync, MissingNodes missing, Optional<RepeatedKeys> chosen) {
+    record Rules(
+            boolean yes,
+            boolean sync,
+            MissingNodes missing,
+            Optional<RepeatedKeys> chosen,
+            Map<String, String> by) {
         RepeatedKeys repeated() {
             return chosen.orElse(RepeatedKeys.LAST);
         }
@@ -81,6 +90,45 @@ record ImportContext(
         String typed = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
         String answer = typed == null ? "n" : typed.strip().toLowerCase(Locale.ROOT);
         return answer.isEmpty() ? 'y' : answer.charAt(0);
+    }
+
+    /** Asks whether to change the graph, and says so if nothing is written. */
+    boolean confirmsChange() throws IOException {
+        boolean isConfirmed =
+                ask(
+                                "Change the graph %s? [Y]es, [n]o:".formatted(address),
+                                "change the graph " + address)
+                        == 'y';
+        if (!isConfirmed) {
+            session.print("Nothing was written.");
+        }
+        return isConfirmed;
+    }
+
+    /** Loads the rows of the proposal into the branch, or shows what would change. */
+    WriteResult load(GraphImport upload, boolean preview) {
+        try {
+            return upload.load(
+                    new Import.LoadImport(
+                            address.graph(),
+                            Optional.empty(),
+                            Optional.of(message()),
+                            Optional.of(address.branch()),
+                            Optional.of(preview)));
+        } finally {
+            progressBar.close();
+        }
+    }
+
+    void printWritten(WriteResult written) {
+        session.paragraph(
+                written.counts().isEmpty()
+                        ? "The graph has all these rows: nothing changes."
+                        : "Wrote %s as one commit: %s at %s"
+                                .formatted(
+                                        CellFormat.changes(written.counts()),
+                                        address,
+                                        written.commit()));
     }
 
     /** The message of the commit. */

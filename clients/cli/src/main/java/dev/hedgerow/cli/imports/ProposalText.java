@@ -66,12 +66,16 @@ final class ProposalText {
             session.paragraph("The schema changes:");
             steps.forEach(step -> session.print("  " + step));
         }
+        changes(preview);
+        explainDeletions(proposal, preview);
+    }
+
+    void changes(WriteResult preview) {
         if (preview.counts().isEmpty()) {
             session.paragraph("The graph has all these rows: nothing changes.");
             return;
         }
         session.paragraph("The rows change: " + CellFormat.changes(preview.counts()));
-        explainDeletions(proposal, preview);
         List<History.Change> changes =
                 preview.diff().orElse(List.of()).stream().limit(CHANGES_MAX).toList();
         if (!changes.isEmpty()) {

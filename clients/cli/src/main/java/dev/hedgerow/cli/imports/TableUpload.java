@@ -75,7 +75,8 @@ final class TableUpload implements AutoCloseable {
                                         mark == ','
                                                 ? Import.DecimalMark.COMMA
                                                 : Import.DecimalMark.POINT),
-                        Optional.of(files.size()));
+                        Optional.of(files.size()),
+                        Optional.of(rules.by()));
         try {
             return upload.propose(chosen, TableProposal.class);
         } finally {
@@ -142,19 +143,9 @@ final class TableUpload implements AutoCloseable {
         }
     }
 
-    /** Loads the rows of the proposal into a branch, or shows what would change. */
-    WriteResult load(String branch, boolean preview) {
-        try {
-            return upload.load(
-                    new Import.LoadImport(
-                            context.address().graph(),
-                            Optional.empty(),
-                            Optional.of(context.message()),
-                            Optional.of(branch),
-                            Optional.of(preview)));
-        } finally {
-            context.progressBar().close();
-        }
+    /** See {@link ImportContext#load}. */
+    WriteResult load(boolean preview) {
+        return context.load(upload, preview);
     }
 
     @Override

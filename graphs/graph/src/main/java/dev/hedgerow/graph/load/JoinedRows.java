@@ -115,14 +115,15 @@ final class JoinedRows implements AutoCloseable {
      * @param isTaken whether the load knows an entity with an id
      */
     UUID insert(
-            String label,
+            TableShape shape,
             OpenValues.ByName properties,
             List<UUID> ends,
             @Nullable List<String> pattern,
             Predicate<UUID> isTaken,
             byte[] place) {
-        List<String> labels = List.of(label);
-        List<String> merged = pattern == null ? List.of() : OpenRow.identity(labels, pattern);
+        List<String> labels = shape.labels();
+        List<String> merged =
+                pattern == null ? List.of() : OpenRow.identity(List.of(shape.name()), pattern);
         List<String> unique =
                 OpenRow.identity(
                         (ends.isEmpty() ? nodes : relationships).constraints(),

@@ -76,6 +76,9 @@ public final class Loader {
     /** Sources can be read only once, so this many rows are kept for a second attempt. */
     private static final int KEPT_ROWS = 20_000;
 
+    /** The memory of such a row, beside its properties. */
+    private static final int SNAPSHOT_ROW_BYTES = 400;
+
     private static final int TABLE_ATTEMPTS = 3;
     private static final int PROGRESS_ROWS = 1_000;
 
@@ -392,6 +395,8 @@ public final class Loader {
             boolean hasBadRow = false;
             for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
                 switch (part.get()) {
+                    case Row row when tables.filter(TableLoad::isSnapshot).isPresent() ->
+                            readOfSnapshot(row);
                     case Row row -> {
                         hasBadRow |= row instanceof Row.BadRow;
                         tables.ifPresent(TableLoad::addUnread);
@@ -417,6 +422,20 @@ public final class Loader {
             }
             addHeld();
             add(row);
+            edges += row instanceof Row.EdgeRow ? 1 : 0;
+            if (++count % PROGRESS_ROWS == 0 || bytesRead() - reported > PROGRESS_BYTES) {
+                progress();
+            }
+        }
+
+        private void readOfSnapshot(Row row) {
+            if (request.idempotencyKey().isPresent()) {
+                IdempotencyRecord.update(digest, row);
+            }
+            heldBytes +=
+                    SNAPSHOT_ROW_BYTES
+                            + tables.orElseThrow().add(row, places.number(row.place().file()));
+            large = large || heldBytes > graphContext.loads().transactionBytes();
             edges += row instanceof Row.EdgeRow ? 1 : 0;
             if (++count % PROGRESS_ROWS == 0 || bytesRead() - reported > PROGRESS_BYTES) {
                 progress();

@@ -16,10 +16,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -230,7 +233,7 @@ final class NodeJoin {
                     out.tables.properties(shape, TableShape.decode(row.cells()));
             UUID id =
                     out.insert(
-                            label.name(),
+                            shape,
                             properties,
                             List.of(),
                             label.key().map(List::of).orElse(null),
@@ -300,16 +303,28 @@ final class NodeJoin {
             OpenRow before =
                     OpenRow.of(
                             out.nodes.decode(lookup.get(id, 0, id.length).orElseThrow().value()));
-            var names = new ArrayList<>(before.labels());
+            var lost = new HashSet<String>();
+            var own = new LinkedHashSet<String>();
             OpenValues.ByName properties = before.properties();
             byte[] place = SYNC;
             for (KeyedBytes next = first; next != null; next = sorted.peek(id)) {
                 Tuple change = Tuple.decode(next.value());
                 if (change.isNull(1)) {
-                    names.remove(change.string(0));
+                    lost.addAll(out.tables.coveredWith(change.string(0)));
                 } else {
                     Mention row = Mention.decode(change.bytes(1));
                     TableShape shape = out.tables.shapes().get(row.shape());
+                    if (shape.isWhole() && !own.isEmpty()) {
+                        out.refuse(
+                                row.place(),
+                                "the graph has one node for this one and that of "
+                                        + out.text(place),
+                                "take one of their labels from that node");
+                    }
+                    own.addAll(shape.labels());
+                    if (out.mode == LoadRequest.Mode.SYNC) {
+                        lost.addAll(out.tables.coveredWith(shape.name()));
+                    }
                     properties =
                             shape.applied(
                                     out.tables.properties(shape, TableShape.decode(row.cells())),
@@ -320,6 +335,14 @@ final class NodeJoin {
                 }
                 sorted.next();
             }
+            List<String> names =
+                    Stream.concat(
+                                    before.labels().stream()
+                                            .filter(name ->
+                                                    own.contains(name) || !lost.contains(name)),
+                                    own.stream())
+                            .distinct()
+                            .toList();
             if (names.isEmpty()) {
                 out.delete(before, List.of(), place);
             } else {

@@ -102,7 +102,7 @@ final class RelationshipJoin {
             Row row = row(source.row());
             var _ =
                     out.insert(
-                            type,
+                            row.shape(),
                             row.properties(),
                             List.of(source.node(), target.node()),
                             null,
@@ -117,11 +117,7 @@ final class RelationshipJoin {
 
     /** A sync also visits the ends and types that have only stored relationships. */
     private void addStored(ExternalSorter groups) {
-        Set<String> types =
-                out.tables.shapes().stream()
-                        .filter(shape -> !shape.isOfNodes())
-                        .map(TableShape::name)
-                        .collect(Collectors.toSet());
+        Set<String> types = out.tables.syncedTypes();
         for (Entry entry :
                 types.isEmpty()
                         ? List.<Entry>of()
@@ -219,7 +215,7 @@ final class RelationshipJoin {
             boolean syncs = out.mode == LoadRequest.Mode.SYNC;
             if (key.isPresent()) {
                 joinByKey(key.get());
-            } else if (syncs) {
+            } else if (syncs || out.tables.isSnapshot()) {
                 joinAsMultisets();
             } else {
                 joinByEnds();
@@ -231,20 +227,14 @@ final class RelationshipJoin {
             }
         }
 
-        /** Whether a table of the load connects the labels of these ends with this type. */
         private boolean isCovered() {
-            List<List<String>> labels =
+            List<OpenRow> nodes =
                     ends.stream()
                             .map(id ->
                                     out.branch.get(space -> space.node(out.node(id))).orElseThrow())
-                            .map(entry -> OpenRow.of(out.nodes.decode(entry.value())).labels())
+                            .map(entry -> OpenRow.of(out.nodes.decode(entry.value())))
                             .toList();
-            return out.tables.shapes().stream()
-                    .anyMatch(shape ->
-                            !shape.isOfNodes()
-                                    && shape.name().equals(type)
-                                    && labels.getFirst().contains(shape.ends().getFirst())
-                                    && labels.getLast().contains(shape.ends().getLast()));
+            return out.tables.covers(nodes.getFirst(), type, nodes.getLast());
         }
 
         /** Like {@code MERGE}, a row changes all parallel relationships. */
@@ -355,7 +345,14 @@ final class RelationshipJoin {
             }
         }
 
-        private static String values(OpenValues.ByName properties, List<String> columns) {
+        private String values(OpenValues.ByName properties, List<String> columns) {
+            if (out.tables.isSnapshot()) {
+                return properties.entrySet().stream()
+                        .map(each ->
+                                OpenValues.canonical(each.getKey())
+                                        + OpenValues.canonical(each.getValue()))
+                        .collect(Collectors.joining("\n"));
+            }
             return columns.stream()
                     .map(properties::get)
                     .map(value -> value == null ? "" : OpenValues.canonical(value))
@@ -365,7 +362,7 @@ final class RelationshipJoin {
         private void insert(Row row) {
             taken.add(
                     out.insert(
-                            type,
+                            row.shape(),
                             row.properties(),
                             ends,
                             key.stream().toList(),

@@ -2,16 +2,20 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RawVector;
+import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.TextValues;
+import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
@@ -29,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  * relationships with the stored ones. Both are sort-merge joins, so memory does not depend on the
  * number of rows. Their result is loaded like the rows of a typed graph, which checks all
  * constraints.
+ *
+ * <p>A {@linkplain LoadRequest.Snapshot snapshot} names the ends of its relationships by ids of its
+ * own. One more join, of its nodes and ends by that id, turns them into keys.
  */
 final class TableLoad implements AutoCloseable {
     /** Of labels, of relationship types, and of sets of columns. */
@@ -61,6 +69,11 @@ final class TableLoad implements AutoCloseable {
     private final Map<List<Object>, Integer> shapeNumbers = new HashMap<>();
     private final Map<String, Label> labels = new LinkedHashMap<>();
     private final Map<TableShape, Map<String, String>> declared = new IdentityHashMap<>();
+
+    /** The nodes of a snapshot, each followed by the ends that have its id. */
+    private final ExternalSorter byId;
+
+    private final Set<String> covered;
     private @Nullable List<KeyedBytes> kept;
     private long relationships;
     private long keys;
@@ -128,6 +141,20 @@ final class TableLoad implements AutoCloseable {
         this.rowMapper = rowMapper;
         this.violations = violations;
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
+        byId = new ExternalSorter(limits.folder(), limits.partBytes());
+        covered = Set.copyOf(tables.snapshot().map(LoadRequest.Snapshot::labels).orElse(List.of()));
+        covered.stream()
+                .filter(tables.keys()::containsKey)
+                .sorted()
+                .forEach(name ->
+                        labels.put(
+                                name,
+                                new Label(
+                                        labels.size(),
+                                        name,
+                                        Optional.of(tables.keys().get(name)),
+                                        true,
+                                        new ArrayList<>())));
     }
 
     /** The first bytes of the records of a key in a sorter. No such prefix begins another one. */
@@ -153,6 +180,12 @@ final class TableLoad implements AutoCloseable {
      * @throws HedgerowException INVALID_REQUEST if the table does not say which entities it means
      */
     void add(RowBatch batch, int file) {
+        if (isSnapshot()) {
+            for (int row = 0; row < batch.size(); row++) {
+                var _ = add(batch.row(row), file);
+            }
+            return;
+        }
         int number = shapeNumber(batch);
         TableShape shape = shapes.get(number);
         List<RawVector> vectors = shape.columns().stream().map(batch.values()::get).toList();
@@ -170,6 +203,152 @@ final class TableLoad implements AutoCloseable {
                 addRelationship(batch, row, number, file, cells);
             }
         }
+    }
+
+    boolean isSnapshot() {
+        return tables.snapshot().isPresent();
+    }
+
+    /** Adds a row of a snapshot, and returns the size of its properties in bytes. */
+    int add(Row row, int file) {
+        return switch (row) {
+            case Row.NodeRow node when node.type().equals(OpenRow.NODE) -> addWhole(node, file);
+            case Row.EdgeRow edge -> addWhole(edge, file);
+            // The retired ids of another graph mean nothing here.
+            case Row.NodeRow _ -> 0;
+            case Row.BadRow bad -> {
+                violations.add(bad.violation());
+                addUnread();
+                yield 0;
+            }
+        };
+    }
+
+    private OpenValues.ByName properties(Map<String, @Nullable Object> values, Object place) {
+        Property property =
+                rowMapper.schema().edges().getFirst().shape().property(OpenRow.PROPERTIES);
+        Object raw = values.get(property.name());
+        return raw == null
+                ? OpenValues.ByName.EMPTY
+                : raw instanceof OpenValues.ByName typed
+                        ? typed
+                        : switch (Values.typed(property, raw, place.toString())) {
+                            case Values.Typed(Object typed) ->
+                                    (OpenValues.ByName) Objects.requireNonNull(typed);
+                            case Values.Refused(Violation violation) -> {
+                                violations.add(violation);
+                                yield OpenValues.ByName.EMPTY;
+                            }
+                        };
+    }
+
+    private int addWhole(Row.NodeRow node, int file) {
+        OpenValues.ByName properties = properties(node.values(), node.place());
+        List<String> names = OpenRow.names(node.values().get("labels"));
+        Optional<Label> keyed =
+                names.stream()
+                        .sorted()
+                        .map(labels::get)
+                        .filter(Objects::nonNull)
+                        .filter(label -> properties.containsKey(label.key().orElseThrow()))
+                        .findFirst();
+        if (keyed.isEmpty()) {
+            violations.add(
+                    node.place().toString(),
+                    "the node (%s) has no key, so it cannot be found again"
+                            .formatted(
+                                    names.stream()
+                                            .map(name -> ":" + name)
+                                            .collect(Collectors.joining())),
+                    "name the property that identifies the nodes of its label, with --by LABEL=PROPERTY");
+            return 0;
+        }
+        Label label = keyed.get();
+        KeyValue key =
+                KeyValue.of(
+                        Objects.requireNonNull(properties.get(label.key().orElseThrow())), false);
+        int shape = wholeShape(label.name(), names, List.of());
+        byte[] cells = Values.encode(properties);
+        add(label, new Mention(shape, file, node.place().line(), key, cells, -1));
+        byId.add(
+                Tuple.of(String.valueOf(node.values().get("id")), 0).encode(),
+                new Mention(shape, file, 0, key, new byte[0], -1).encode());
+        return cells.length;
+    }
+
+    private int addWhole(Row.EdgeRow edge, int file) {
+        OpenValues.ByName properties = properties(edge.values(), edge.place());
+        String type = String.valueOf(edge.values().get("type"));
+        keyOfType(type)
+                .filter(key -> !properties.containsKey(key))
+                .ifPresentOrElse(
+                        key ->
+                                violations.add(
+                                        edge.place().toString(),
+                                        "the relationship %s has no `%s`".formatted(type, key),
+                                        "give it one, or name no key for its type"),
+                        () -> {
+                            int shape =
+                                    wholeShape(
+                                            type,
+                                            List.of(type),
+                                            List.of(OpenRow.NODE, OpenRow.NODE));
+                            for (int end = 0; end < 2; end++) {
+                                byId.add(
+                                        Tuple.of(
+                                                        String.valueOf(
+                                                                (end == 0 ? edge.from() : edge.to())
+                                                                        .getFirst()),
+                                                        1)
+                                                .encode(),
+                                        new Mention(
+                                                        shape,
+                                                        file,
+                                                        edge.place().line(),
+                                                        KeyValue.of("", false),
+                                                        end == 0
+                                                                ? Values.encode(properties)
+                                                                : new byte[0],
+                                                        2 * relationships + end)
+                                                .encode());
+                            }
+                            relationships++;
+                        });
+        return Values.encode(properties).length;
+    }
+
+    private int wholeShape(String name, List<String> names, List<String> ends) {
+        return shapeNumber(
+                List.of(name, names, ends),
+                () -> new TableShape(name, ends, List.of(), Optional.empty(), names, true));
+    }
+
+    /** Gives each end of a snapshot the label and the key of its node. */
+    private void nameEnds() {
+        Mention node = null;
+        String id = "";
+        for (Iterator<KeyedBytes> sorted = byId.sorted(); sorted.hasNext(); ) {
+            KeyedBytes record = sorted.next();
+            Mention next = Mention.decode(record.value());
+            String own = Tuple.decode(record.key()).string(0);
+            if (next.end() < 0) {
+                node = next;
+                id = own;
+            }
+            // Only a node that was refused is missing.
+            else if (node != null && own.equals(id)) {
+                add(
+                        label(shapes.get(node.shape()).name()),
+                        new Mention(
+                                next.shape(),
+                                next.file(),
+                                next.line(),
+                                node.key(),
+                                next.cells(),
+                                next.end()));
+            }
+        }
+        byId.close();
     }
 
     private @Nullable Object cell(RowBatch batch, RawVector vector, int row) {
@@ -278,15 +457,21 @@ final class TableLoad implements AutoCloseable {
 
     private int shapeNumber(RowBatch batch) {
         List<String> columns = batch.values().keySet().stream().sorted().toList();
-        return shapeNumbers.computeIfAbsent(
+        return shapeNumber(
                 List.of(batch.file(), batch.type(), batch.isOfEdges(), columns),
+                () -> shape(batch, columns));
+    }
+
+    private int shapeNumber(List<Object> name, Supplier<TableShape> shape) {
+        return shapeNumbers.computeIfAbsent(
+                name,
                 _ -> {
                     if (shapes.size() == NAMES_MAX) {
                         throw invalid(
                                 "The load has more than %,d tables or sets of columns: give the rows of a label the same columns"
                                         .formatted(NAMES_MAX));
                     }
-                    shapes.add(shape(batch, columns));
+                    shapes.add(shape.get());
                     return shapes.size() - 1;
                 });
     }
@@ -345,7 +530,9 @@ final class TableLoad implements AutoCloseable {
                 ends,
                 columns,
                 Optional.of(columns.stream().map(_ -> new TextValues.Column()).toList())
-                        .filter(_ -> tables.textFiles().contains(batch.file())));
+                        .filter(_ -> tables.textFiles().contains(batch.file())),
+                names.subList(0, 1),
+                false);
     }
 
     /** The type, the label of the source, and that of the target. */
@@ -382,16 +569,15 @@ final class TableLoad implements AutoCloseable {
                         .map(rule -> rule.properties().getFirst())
                         .filter(isColumn)
                         .toList();
-        if (!tables.keys().containsKey(label)
-                && unique.size() > 1
-                && !unique.contains(DEFAULT_KEY)) {
+        Optional<String> given =
+                Optional.ofNullable(tables.keys().get(label))
+                        .or(() -> rowMapper.schema().importedKey(label).filter(isColumn));
+        if (given.isEmpty() && unique.size() > 1 && !unique.contains(DEFAULT_KEY)) {
             throw withoutKey(
                     "%s are unique for %s".formatted(String.join(" and ", unique), label), label);
         }
-        return Optional.ofNullable(tables.keys().get(label))
-                .or(() ->
-                        Optional.of(unique.size() == 1 ? unique.getFirst() : DEFAULT_KEY)
-                                .filter(isColumn));
+        return given.or(() ->
+                Optional.of(unique.size() == 1 ? unique.getFirst() : DEFAULT_KEY).filter(isColumn));
     }
 
     private static HedgerowException withoutKey(String problem, String label) {
@@ -410,7 +596,8 @@ final class TableLoad implements AutoCloseable {
      * @param isSmall whether the rows are kept in memory, so that they can be joined again
      */
     void finish(LoadRequest.Mode mode, boolean isSmall) {
-        for (String name : hasUnread ? Set.<String>of() : tables.keys().keySet()) {
+        nameEnds();
+        for (String name : hasUnread || isSnapshot() ? Set.<String>of() : tables.keys().keySet()) {
             if (!shapes.isEmpty()
                     && !labels.containsKey(name)
                     && shapes.stream().noneMatch(shape -> shape.name().equals(name))) {
@@ -456,6 +643,44 @@ final class TableLoad implements AutoCloseable {
         return shapes;
     }
 
+    /** The labels that a node loses in a sync, if it has this one and no row. */
+    Set<String> coveredWith(String label) {
+        return isSnapshot() ? covered : Set.of(label);
+    }
+
+    /** The relationship types that a sync covers. */
+    Set<String> syncedTypes() {
+        return tables.snapshot()
+                .map(snapshot -> Set.copyOf(snapshot.types()))
+                .orElseGet(() ->
+                        shapes.stream()
+                                .filter(shape -> !shape.isOfNodes())
+                                .map(TableShape::name)
+                                .collect(Collectors.toSet()));
+    }
+
+    /**
+     * Whether a sync deletes the relationships of a {@linkplain #syncedTypes synced type} between
+     * two nodes, if the load lacks them.
+     */
+    boolean covers(OpenRow source, String type, OpenRow target) {
+        return isSnapshot()
+                ? hasKey(source) && hasKey(target)
+                : shapes.stream()
+                        .anyMatch(shape ->
+                                !shape.isOfNodes()
+                                        && shape.name().equals(type)
+                                        && source.labels().contains(shape.ends().getFirst())
+                                        && target.labels().contains(shape.ends().getLast()));
+    }
+
+    private boolean hasKey(OpenRow node) {
+        return node.labels().stream()
+                .map(labels::get)
+                .filter(Objects::nonNull)
+                .anyMatch(label -> node.properties().containsKey(label.key().orElseThrow()));
+    }
+
     /** The key property of a relationship type. */
     Optional<String> keyOfType(String type) {
         return Optional.ofNullable(tables.keys().get(type));
@@ -481,5 +706,6 @@ final class TableLoad implements AutoCloseable {
     @Override
     public void close() {
         sorter.close();
+        byId.close();
     }
 }

@@ -24,12 +24,17 @@ import org.jspecify.annotations.Nullable;
  * @param name a label, or a relationship type
  * @param ends the labels of the source and the target; empty for nodes
  * @param inferred by column, its type, if the file has only texts
+ * @param labels all that a new entity gets, or its type
+ * @param isWhole whether the rows are those of a snapshot, which have no columns, and all
+ *     properties as their cells
  */
 record TableShape(
         String name,
         List<String> ends,
         List<String> columns,
-        Optional<List<TextValues.Column>> inferred) {
+        Optional<List<TextValues.Column>> inferred,
+        List<String> labels,
+        boolean isWhole) {
     private static final ValueType MAP = new ValueType.OpenMap();
 
     boolean isOfNodes() {
@@ -77,7 +82,10 @@ record TableShape(
     OpenValues.ByName properties(OpenValues.ByName cells, Map<String, String> declared) {
         return inferred.isEmpty()
                 ? cells
-                : cells.map((column, text) -> parsed(column, (String) text, declared.get(column)));
+                : cells.map((column, cell) ->
+                        cell instanceof String text
+                                ? parsed(column, text, declared.get(column))
+                                : cell);
     }
 
     private Object parsed(String column, String text, @Nullable String type) {
@@ -112,7 +120,7 @@ record TableShape(
             OpenValues.ByName stored,
             @Nullable String key,
             boolean replaces) {
-        var all = new HashMap<String, Object>(replaces ? Map.of() : stored);
+        var all = new HashMap<String, Object>(replaces || isWhole ? Map.of() : stored);
         columns.forEach(all::remove);
         all.putAll(row);
         if (key != null && inferred.isPresent()) {

@@ -144,10 +144,19 @@ public final class Uniqueness {
                         && key.getFirst() instanceof UUID;
         return new Violation(
                 place,
-                "%s and %s have the same %s, which must be unique".formatted(one, other, values),
+                "%s and %s have the same %s, which must be unique"
+                        .formatted(
+                                isOpenNode ? openNode(one) : one,
+                                isOpenNode ? openNode(other) : other,
+                                values),
                 isOpenNode
                         ? "a node already exists with label and values like these: use MERGE, or change one of them"
                         : "change one of them");
+    }
+
+    /** The stored type {@code Node} is no label, and the values name the label. */
+    private static String openNode(EntityKey key) {
+        return "the node " + ((EntityKey.NodeKey) key).key().getFirst();
     }
 
     void write(Transaction tx) {

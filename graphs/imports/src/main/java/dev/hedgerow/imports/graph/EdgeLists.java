@@ -41,6 +41,7 @@ public final class EdgeLists {
     }
 
     public static void read(List<GraphFile> files, GraphSink sink) {
+        sink.key("id");
         sink.imply(id -> {
             int scope = id.indexOf('\0');
             String text = id.substring(scope + 1);

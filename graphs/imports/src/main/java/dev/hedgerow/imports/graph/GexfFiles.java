@@ -9,6 +9,7 @@ public final class GexfFiles {
     private GexfFiles() {}
 
     public static void read(List<GraphFile> files, GraphSink sink) {
+        sink.key("id");
         for (GraphFile file : files) {
             sink.begin(file)
                     .rows(

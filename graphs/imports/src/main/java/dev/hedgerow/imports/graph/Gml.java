@@ -56,6 +56,8 @@ public final class Gml {
             var holder = new Members(Map.of(key, value(0)));
             if (key.equals("node")) {
                 Members node = holder.object(key);
+                // NetworkX numbers the nodes anew in each file, and writes their names as labels.
+                sink.key(node.values().containsKey("label") ? "label" : "id");
                 sink.node(
                         GraphSink.scoped(scope, node.id("id")),
                         List.of(GraphSink.NODE),

@@ -89,6 +89,7 @@ public final class GraphSink implements AutoCloseable {
     private final Map<String, Long> types = new TreeMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
     private final List<LabelRule> rules = new ArrayList<>();
+    private Optional<String> key = Optional.empty();
     private long nodes;
     private long relationships;
     private Function<String, Optional<Implied>> implied = _ -> Optional.empty();
@@ -130,6 +131,11 @@ public final class GraphSink implements AutoCloseable {
     /** Without this, a node that no file declares is an error. */
     void imply(Function<String, Optional<Implied>> byId) {
         implied = byId;
+    }
+
+    /** Names the property that identifies a node in later files too. The first call counts. */
+    void key(String property) {
+        key = key.or(() -> Optional.of(property));
     }
 
     /** Tells the user of a decision. */
@@ -336,6 +342,7 @@ public final class GraphSink implements AutoCloseable {
                 labels,
                 types,
                 List.copyOf(notes),
+                key,
                 Schemas.open(rules),
                 () -> spools.stream().map(Supplier::get).toList());
     }

@@ -67,6 +67,9 @@ public final class JsonGraphs {
                             || (link.get(ends.getFirst()) instanceof Long
                                     && !(node.get(key) instanceof Long || hasNumbers.get()));
             requireLinks(file, node.containsKey("data") && key.isEmpty(), link);
+            if (!key.isEmpty() || node.isEmpty()) {
+                sink.key(key.isEmpty() ? "id" : key);
+            }
             var position = new AtomicLong();
             sink.begin(file)
                     .rows(

@@ -50,6 +50,7 @@ public final class Ldbc {
     }
 
     public static void read(List<GraphFile> files, GraphSink sink) {
+        sink.key("id");
         for (GraphFile file : files) {
             var table = new Ldbc(file, sink);
             file.lines(line -> table.observe(fields(line)));

@@ -62,6 +62,7 @@ public final class TabTriples {
     }
 
     public static void read(List<GraphFile> files, GraphSink sink) {
+        sink.key("id");
         sink.note(
                 "Each line is a relationship: head, type and tail. For a table, name its columns with --columns.");
         sink.imply(id -> Optional.of(new GraphSink.Implied(GraphSink.NODE, Map.of("id", id))));

@@ -33,6 +33,7 @@ public final class Triples {
     }
 
     public static void read(List<GraphFile> files, GraphSink sink) {
+        sink.key(URI);
         sink.imply(id ->
                 Optional.of(
                         new GraphSink.Implied(

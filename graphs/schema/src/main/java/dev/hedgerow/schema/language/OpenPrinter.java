@@ -58,7 +58,7 @@ final class OpenPrinter {
                                 .add(rule));
         single.forEach(this::property);
         rules.stream()
-                .filter(rule -> rule.properties().size() > 1)
+                .filter(rule -> rule.properties().size() != 1)
                 .forEach(rule -> out.append("   ").append(mark(rule)).append('\n'));
         out.append("}\n");
     }
@@ -113,6 +113,7 @@ final class OpenPrinter {
                             rule.leader()
                                     .map(name -> OpenCompiler.WITH + ": " + Printer.quoted(name))
                                     .orElse(rule.argument()));
+            case IMPORTED -> arguments.add("from: " + Printer.quoted(rule.argument()));
             default -> {}
         }
         if (!rule.options().settings().isEmpty()) {
@@ -136,6 +137,7 @@ final class OpenPrinter {
                     case EXISTENCE -> "required";
                     case PROPERTY_TYPE -> "typed";
                     case MERGE_POLICY -> "merge";
+                    case IMPORTED -> "imported";
                 };
         return " @" + word + (arguments.isEmpty() ? "" : "(" + String.join(", ", arguments) + ")");
     }

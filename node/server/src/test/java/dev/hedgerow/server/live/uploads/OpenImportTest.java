@@ -1,0 +1,275 @@
+package dev.hedgerow.server.live.uploads;
+
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Imports into graphs that exist. {@code test_snapshots.py} compares them with NetworkX. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class OpenImportTest {
+    private static final Map<String, Object> SYNC = Map.of("sync", true);
+
+    private LiveServer server;
+    private String token = "";
+    private String graph = "";
+    private int serial;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        server = new LiveServer(folder);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        server.close();
+    }
+
+    @BeforeEach
+    void name() {
+        graph = "g" + serial++;
+        token = server.token();
+    }
+
+    /** The proposal if that fails, and else the answer to the load. */
+    private Answer run(
+            Map<String, Object> choices, Map<String, Object> load, String... namesAndTexts) {
+        String path = "/v1/imports/i" + serial++;
+        for (int i = 0; i < namesAndTexts.length; i += 2) {
+            ok(server.ask(token, "PUT", path + "/files/" + namesAndTexts[i], namesAndTexts[i + 1]));
+        }
+        Answer proposal = server.ask(token, "POST", path + "/proposal", choices);
+        Answer answer =
+                proposal.status() == 200
+                        ? server.ask(token, "POST", path + "/load", load)
+                        : proposal;
+        ok(server.ask(token, "DELETE", path, null));
+        return answer;
+    }
+
+    private void create(Map<String, Object> choices, String... files) {
+        ok(run(choices, Map.of("graph", graph, "create", true), files));
+    }
+
+    private Answer update(Map<String, Object> options, String... files) {
+        var choices = new HashMap<>(options);
+        choices.put("graph", graph);
+        choices.putIfAbsent("on", "main");
+        boolean preview = choices.remove("preview") != null;
+        return run(
+                choices,
+                Map.of("graph", graph, "on", choices.get("on"), "preview", preview),
+                files);
+    }
+
+    private static List<String> counts(Answer answer) {
+        ok(answer);
+        return answer.json()
+                .at("/written/counts")
+                .propertyStream()
+                .map(each ->
+                        "%s +%s ~%s -%s"
+                                .formatted(
+                                        each.getKey(),
+                                        each.getValue().get("inserted"),
+                                        each.getValue().get("updated"),
+                                        each.getValue().get("deleted")))
+                .sorted()
+                .toList();
+    }
+
+    private String query(String cypher) {
+        Answer answer =
+                server.post("/v1/graphs/%s/query".formatted(graph), Map.of("cypher", cypher));
+        ok(answer);
+        return answer.json().get("rows").toString().replace('"', '\'');
+    }
+
+    private String head() {
+        return query("CALL hedgerow.log() YIELD commit RETURN commit LIMIT 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            textBlock =
+                    """
+                    edgelist | a b/b c/ | b c/a b/c d/ | EDGE | Node
+                    tsv | a\tr\tb/b\tr\ta/ | a\tr\tb/b\tr\ta/b\tr\tc/ | r | Node
+                    nt | <x:a> <x:p#r> <x:b> ./ | <x:a> <x:p#r> <x:b> ./<x:a> <x:p#r> <x:c> ./ | r | Resource
+                    gml | graph [ node [ id 0 label "a" ] ] | graph [ node [ id 0 label "b" ] node [ id 1 label "a" ] edge [ source 0 target 1 ] ] | EDGE | Node
+                    json | {"nodes": [{"name": "a"}], "links": []} | {"nodes": [{"name": "b"}, {"name": "a"}], "links": [{"source": 0, "target": 1}]} | EDGE | Node
+                    gexf | <gexf><graph><nodes><node id="a"></node></nodes></graph></gexf> | <gexf><graph><nodes><node id="b"></node><node id="a"></node></nodes><edges><edge source="a" target="b"></edge></edges></graph></gexf> | EDGE | Node
+                    cypher | CREATE CONSTRAINT FOR (p:P) REQUIRE p.k IS UNIQUE; CREATE (:P {k: 1, at: date('2020-01-01')}); | CREATE (:P {k: 2})-[:R {x: [1.5]}]->(:P {k: 1, at: date('2020-01-01')}); | R | P
+                    """)
+    void eachFormatFindsItsNodesAgainInAFileOfAnotherName(
+            String suffix, String old, String newer, String type, String label) {
+        create(Map.of(), "a." + suffix, old.replaceAll("(?<!<)/", "\n"));
+        String text = newer.replaceAll("(?<!<)/", "\n");
+
+        assertThat(counts(update(SYNC, "b." + suffix, text)))
+                .containsExactlyInAnyOrder(label + " +1 ~0 -0", type + " +1 ~0 -0");
+        String head = head();
+        assertThat(counts(update(Map.of(), "c." + suffix, text))).isEmpty();
+        assertThat(head()).isEqualTo(head);
+    }
+
+    @Test
+    void formatWithoutStableIdsNeedsKeysWhichTheGraphRemembers() {
+        create(Map.of(), "a.cypher", "CREATE (:P {k: 1, a: 1});");
+
+        assertThat(update(Map.of(), "a.cypher", "CREATE (:P {k: 1});").body())
+                .contains("no ids that stay the same", "--by");
+        assertThat(update(Map.of("by", Map.of("Q", "k")), "a.cypher", "CREATE (:P {k: 1});").body())
+                .contains("a key for Q");
+        assertThat(
+                        counts(
+                                update(
+                                        Map.of("by", Map.of("P", "k")),
+                                        "a.cypher",
+                                        "CREATE (:P {k: 1, b: 2});")))
+                .containsExactly("P +0 ~1 -0");
+        assertThat(query("MATCH (n) RETURN n.a, n.b")).isEqualTo("[[null,2]]");
+        assertThat(counts(update(Map.of(), "b.cypher", "CREATE (:P {k: 2});")))
+                .containsExactly("P +1 ~0 -0");
+        assertThat(query("SHOW CONSTRAINTS")).isEqualTo("[]");
+    }
+
+    @Test
+    void syncCoversTheLabelsAndTypesOfItsSourceAndNothingElse() {
+        create(
+                Map.of("by", Map.of("P", "k", "Town", "k")),
+                "a.cypher",
+                "CREATE (a:P:Old {k: 1})-[:IN]->(:Town {k: 1}), (a)-[:R]->(b:P {k: 2}), (a)-[:OLD]->(a), (:P {k: 3}), (:P {k: 4});");
+        ok(
+                update(
+                        Map.of("by", Map.of("Other", "k")),
+                        "a.cypher",
+                        "CREATE (o:Other {k: 1})-[:R]->(o);"));
+        query(
+                "MATCH (a:P {k: 1}), (b:P {k: 2}), (c:P {k: 3}) SET c:Starred, a:Starred CREATE (:P {own: true})-[:R]->(a), (:Note)-[:ABOUT]->(b)");
+        String script = "CREATE (:New:P {k: 1});";
+
+        List<String> preview =
+                counts(update(Map.of("sync", true, "preview", true), "b.cypher", script));
+
+        assertThat(preview)
+                .contains(
+                        "ABOUT +0 ~0 -1",
+                        "IN +0 ~0 -1",
+                        "OLD +0 ~0 -1",
+                        "R +0 ~0 -1",
+                        "P +0 ~0 -2",
+                        "Town +0 ~0 -1");
+        assertThat(counts(update(SYNC, "b.cypher", script))).isEqualTo(preview);
+        assertThat(query("MATCH (n) RETURN labels(n) AS l, n.k, COUNT { (n)-->() } ORDER BY l"))
+                .isEqualTo(
+                        "[[['Note'],null,0],[['Other'],1,1],[['P'],null,1],[['P','Starred','New'],1,0],[['Starred'],3,0]]");
+    }
+
+    @Test
+    void badSnapshotGetsAllItsProblemsAndChangesNothing() {
+        create(Map.of("by", Map.of("P", "k")), "a.cypher", "CREATE (:P {k: 1}), (:P {k: 1});");
+        String head = head();
+
+        Answer refused =
+                update(
+                        SYNC,
+                        "a.cypher",
+                        "CREATE (:P {k: 1}), (:P {k: 2}), (:P {k: 2}), (:P)-[:NEW]->(:Q {k: 1});");
+
+        assertThat(refused.body())
+                .contains(
+                        "several nodes are P with k '1'",
+                        "P with k '2' is already in",
+                        "(:P) has no key",
+                        "(:Q) has no key")
+                .doesNotContain("uploads");
+        assertThat(update(SYNC, "a.json", "{\"nodes\": [{\"a\": 1}], \"links\": []}").body())
+                .contains("no ids that stay");
+        assertThat(head()).isEqualTo(head);
+    }
+
+    @Test
+    void tablesChangeOnlyTheirColumns() {
+        create(
+                Map.of(),
+                "a.cypher",
+                "CREATE (:Person {mail: 'a', id: 9, own: 1}), (:Person {mail: 'x'}), (:Town {id: '1'});");
+
+        List<String> counts =
+                counts(
+                        update(
+                                Map.of("by", Map.of("Person", "mail"), "sync", true),
+                                "people.csv",
+                                "mail,born,town_id\na,2000-01-31,1\nb,,2\n",
+                                "towns.csv",
+                                "id,name\n1,Bonn\n2,Kiel\n"));
+
+        assertThat(counts).contains("Person +1 ~1 -1", "Town +1 ~1 -0");
+        assertThat(
+                        query(
+                                "MATCH (p:Person)-->(t) RETURN p.own, p.born.day, t.id, t.name ORDER BY p.mail"))
+                .isEqualTo("[[1,31,'1','Bonn'],[null,null,2,'Kiel']]");
+        assertThat(counts(update(SYNC, "people.csv", "id,mail\n1,a\n2,b\n")))
+                .containsExactly("Person +0 ~2 -0");
+    }
+
+    @Test
+    void agentSyncsItsOwnBranchOrOpensAReview() {
+        create(Map.of(), "a.edgelist", "a b\n");
+        token =
+                server.post(
+                                "/v1/tokens",
+                                Map.of("name", graph, "right", "write", "branches", "agent/"))
+                        .text("token");
+        ok(
+                server.ask(
+                        token,
+                        "POST",
+                        "/v1/graphs/%s/branches".formatted(graph),
+                        Map.of("name", "agent/a")));
+
+        assertThat(update(SYNC, "a.edgelist", "a c\n").code()).isEqualTo("forbidden");
+        assertThat(counts(update(Map.of("sync", true, "on", "agent/a"), "a.edgelist", "a c\n")))
+                .containsExactly("EDGE +1 ~0 -1", "Node +1 ~0 -1");
+        assertThat(
+                        run(Map.of("graph", graph), Map.of("graph", graph), "a.edgelist", "a c\n")
+                                .text("review"))
+                .isNotEmpty();
+        assertThat(query("MATCH (n) RETURN n.id ORDER BY n.id")).isEqualTo("[['a'],['b']]");
+    }
+
+    @Test
+    void nodeExtendsATypedSchemaForAPreviewAndForTheLoad() {
+        create(Map.of(), "people.csv", "id,name\n1,Ada\n");
+        String newer = "id,name,town\n1,Ada,Bonn\n";
+        String head = head();
+
+        assertThat(counts(update(Map.of("preview", true), "people.csv", newer)))
+                .containsExactly("Person +0 ~1 -0");
+        assertThat(head()).isEqualTo(head);
+        assertThat(query("CALL hedgerow.branches() YIELD name RETURN name"))
+                .isEqualTo("[['main']]");
+        ok(update(Map.of(), "people.csv", newer));
+        assertThat(query("MATCH (p:Person) RETURN p.town")).isEqualTo("[['Bonn']]");
+        assertThat(update(Map.of(), "a.edgelist", "a b\n").body()).contains("only an open graph");
+    }
+}
