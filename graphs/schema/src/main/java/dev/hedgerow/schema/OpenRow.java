@@ -198,8 +198,13 @@ public record OpenRow(
         for (LabelRule rule : constraints) {
             if (rule.kind().isUnique()
                     && labels.contains(rule.label())
-                    && rule.properties().stream().allMatch(hasProperty)) {
-                return identity(List.of(rule.label()), rule.properties());
+                    && (rule.properties().size() == 1
+                            ? hasProperty.test(rule.properties().getFirst())
+                            : rule.properties().stream().allMatch(hasProperty))) {
+                // Most constraints have one property, whose part sorts before that of the label.
+                return rule.properties().size() == 1
+                        ? List.of("." + rule.properties().getFirst(), ":" + rule.label())
+                        : identity(List.of(rule.label()), rule.properties());
             }
         }
         return List.of();

@@ -19,6 +19,7 @@ import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,10 @@ final class JoinedRows implements AutoCloseable {
     private final String incarnation;
     private final boolean hasRetired;
     private final Counts.Tally counts = new Counts.Tally();
+
+    // Nearly all new entities of a table have the same identity.
+    private final Map<TableShape, List<String>> patterns = new IdentityHashMap<>();
+    private final Map<List<String>, List<String>> incarnated = new HashMap<>();
 
     JoinedRows(
             TableLoad tables,
@@ -123,7 +128,10 @@ final class JoinedRows implements AutoCloseable {
             byte[] place) {
         List<String> labels = shape.labels();
         List<String> merged =
-                pattern == null ? List.of() : OpenRow.identity(List.of(shape.name()), pattern);
+                pattern == null
+                        ? List.of()
+                        : patterns.computeIfAbsent(
+                                shape, _ -> OpenRow.identity(List.of(shape.name()), pattern));
         List<String> unique =
                 OpenRow.identity(
                         (ends.isEmpty() ? nodes : relationships).constraints(),
@@ -134,7 +142,9 @@ final class JoinedRows implements AutoCloseable {
                 new OpenRow(
                         new UUID(0, 0),
                         labels,
-                        OpenRow.incarnated(identity, incarnation),
+                        incarnated.computeIfAbsent(
+                                identity,
+                                _ -> List.copyOf(OpenRow.incarnated(identity, incarnation))),
                         properties);
         OpenRow row = null;
         for (int attempt = 0;

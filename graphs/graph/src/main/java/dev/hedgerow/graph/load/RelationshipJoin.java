@@ -11,6 +11,7 @@ import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,16 +45,23 @@ final class RelationshipJoin {
     @SuppressWarnings("ArrayRecordComponent")
     record End(long number, UUID node, boolean isNew, byte[] row) {
         void addTo(ExternalSorter sorter) {
-            sorter.add(Tuple.of(number).encode(), Tuple.of(node, isNew, row).encode());
+            sorter.add(
+                    ByteBuffer.allocate(Long.BYTES).putLong(number).array(),
+                    ByteBuffer.allocate(2 * Long.BYTES + 1 + row.length)
+                            .putLong(node.getMostSignificantBits())
+                            .putLong(node.getLeastSignificantBits())
+                            .put((byte) (isNew ? 1 : 0))
+                            .put(row)
+                            .array());
         }
 
         static End of(KeyedBytes record) {
-            Tuple parts = Tuple.decode(record.value());
+            var in = ByteBuffer.wrap(record.value());
             return new End(
-                    Tuple.decode(record.key()).number(0),
-                    (UUID) Objects.requireNonNull(parts.get(0)),
-                    parts.bool(1),
-                    parts.bytes(2));
+                    ByteBuffer.wrap(record.key()).getLong(),
+                    new UUID(in.getLong(), in.getLong()),
+                    in.get() == 1,
+                    Arrays.copyOfRange(record.value(), in.position(), in.limit()));
         }
     }
 
@@ -89,8 +97,7 @@ final class RelationshipJoin {
         }
     }
 
-    private Row row(byte[] encoded) {
-        Mention mention = Mention.decode(encoded);
+    private Row row(Mention mention) {
         TableShape shape = out.tables.shapes().get(mention.shape());
         OpenValues.ByName cells = TableShape.decode(mention.cells());
         return new Row(mention, shape, cells, out.tables.properties(shape, cells));
@@ -99,7 +106,7 @@ final class RelationshipJoin {
     private void add(End source, End target, ExternalSorter groups) {
         String type = out.tables.shapes().get(Mention.decode(source.row()).shape()).name();
         if (out.mode == LoadRequest.Mode.INSERT && out.tables.keyOfType(type).isEmpty()) {
-            Row row = row(source.row());
+            Row row = row(Mention.decode(source.row()));
             var _ =
                     out.insert(
                             row.shape(),
@@ -111,7 +118,10 @@ final class RelationshipJoin {
         } else {
             groups.add(
                     Tuple.of(source.node(), target.node(), type).encode(),
-                    Tuple.of(source.isNew() || target.isNew(), source.row()).encode());
+                    ByteBuffer.allocate(1 + source.row().length)
+                            .put((byte) (source.isNew() || target.isNew() ? 1 : 0))
+                            .put(source.row())
+                            .array());
         }
     }
 
@@ -127,7 +137,7 @@ final class RelationshipJoin {
             if (types.contains(edge.key().string(0))) {
                 groups.add(
                         edge.from().with(edge.to()).with(edge.key().string(0)).encode(),
-                        Tuple.of(false, null).encode());
+                        new byte[1]);
             }
         }
     }
@@ -139,11 +149,12 @@ final class RelationshipJoin {
             for (KeyedBytes next = first;
                     next != null && Arrays.equals(next.key(), first.key());
                     next = sorted.peek()) {
-                Tuple value = Tuple.decode(next.value());
-                hasNewEnd |= value.bool(0);
-                if (!value.isNull(1)) {
+                // A value says whether an end is new, and then has the row unless it is of
+                // addStored.
+                hasNewEnd |= next.value()[0] == 1;
+                if (next.value().length > 1) {
                     group.hold(next.value().length);
-                    group.rows.add(row(value.bytes(1)));
+                    group.rows.add(row(Mention.decode(next.value(), 1)));
                 }
                 sorted.next();
             }

@@ -100,28 +100,63 @@ final class TableLoad implements AutoCloseable {
      */
     @SuppressWarnings("ArrayRecordComponent")
     record Mention(int shape, int file, long line, KeyValue key, byte[] cells, long end) {
+        /**
+         * The fields have fixed widths or lengths, because a tuple would escape the cells once in
+         * each sorter.
+         */
         byte[] encode() {
-            return Tuple.of(
-                            shape,
-                            file,
-                            line,
-                            key.canonical(),
-                            key.text(),
-                            key.isUntyped(),
-                            cells,
-                            end)
-                    .encode();
+            byte[] canonical = key.canonical().getBytes(StandardCharsets.UTF_8);
+            String own = key.text();
+            byte[] text = own == null ? new byte[0] : own.getBytes(StandardCharsets.UTF_8);
+            return ByteBuffer.allocate(
+                            4 * Integer.BYTES
+                                    + 2 * Long.BYTES
+                                    + 2
+                                    + canonical.length
+                                    + text.length
+                                    + cells.length)
+                    .putInt(shape)
+                    .putInt(file)
+                    .putLong(line)
+                    .putLong(end)
+                    .put((byte) (own == null ? 0 : 1))
+                    .put((byte) (key.isUntyped() ? 1 : 0))
+                    .putInt(canonical.length)
+                    .put(canonical)
+                    .putInt(text.length)
+                    .put(text)
+                    .put(cells)
+                    .array();
         }
 
         static Mention decode(byte[] bytes) {
-            Tuple parts = Tuple.decode(bytes);
+            return decode(bytes, 0);
+        }
+
+        static Mention decode(byte[] bytes, int from) {
+            var in = ByteBuffer.wrap(bytes).position(from);
+            int shape = in.getInt();
+            int file = in.getInt();
+            long line = in.getLong();
+            long end = in.getLong();
+            boolean hasText = in.get() == 1;
+            boolean isUntyped = in.get() == 1;
+            String canonical = text(in);
+            String text = text(in);
             return new Mention(
-                    (int) parts.number(0),
-                    (int) parts.number(1),
-                    parts.number(2),
-                    new KeyValue(parts.string(3), (String) parts.get(4), parts.bool(5)),
-                    parts.bytes(6),
-                    parts.number(7));
+                    shape,
+                    file,
+                    line,
+                    new KeyValue(canonical, hasText ? text : null, isUntyped),
+                    Arrays.copyOfRange(bytes, in.position(), bytes.length),
+                    end);
+        }
+
+        private static String text(ByteBuffer in) {
+            int length = in.getInt();
+            var text = new String(in.array(), in.position(), length, StandardCharsets.UTF_8);
+            in.position(in.position() + length);
+            return text;
         }
 
         byte[] place() {
