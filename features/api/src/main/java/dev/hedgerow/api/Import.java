@@ -58,6 +58,8 @@ public final class Import {
      *     after a failover, the request fails with {@code not_found}
      * @param by for an open graph, the property that identifies the nodes of a label, or parallel
      *     relationships of a type. The graph remembers it
+     * @param source for files that describe a graph, the name under which the graph remembers their
+     *     labels and types for a later sync; by default that of the first file or archive
      */
     public record ImportChoices(
             Optional<String> graph,
@@ -70,7 +72,8 @@ public final class Import {
             Optional<List<String>> nulls,
             Optional<DecimalMark> decimalMark,
             Optional<Integer> sent,
-            Optional<Map<String, String>> by) {}
+            Optional<Map<String, String>> by,
+            @Constraint(min = 1, max = 255) Optional<String> source) {}
 
     /**
      * Decisions about a file.

@@ -222,7 +222,8 @@ final class ImportResource {
                     "The files are %s, which only an open graph takes, and %s is typed: choose a name that is free"
                             .formatted(format.title(), body.graph().orElseThrow()));
         }
-        String source = folder.use(() -> folder.nameOf(folder.paths().getFirst()));
+        String first = folder.use(() -> folder.nameOf(folder.paths().getFirst()));
+        String source = body.source().or(() -> folder.archiveOf(first)).orElse(first);
         GraphRows read =
                 folder.proposeAny(
                         (files, rows) ->
@@ -306,6 +307,10 @@ final class ImportResource {
         Optional<Schema> current = current(principal, body);
         Optional<OpenImport> open =
                 current.filter(Schema::isOpen).map(schema -> new OpenImport(schema, by(body)));
+        if (body.source().isPresent()) {
+            throw Call.invalid(
+                    "A sync of tables covers only their own labels and types: leave the source out");
+        }
         if (open.isPresent() ? body.schema().isPresent() : !by(body).isEmpty()) {
             throw Call.invalid(
                     open.isPresent()

@@ -18,15 +18,18 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.uploads.ImportFolder.Converted;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,8 +38,8 @@ import java.util.stream.Stream;
  * sync covers, and notes both in the schema as {@code @imported}, so that they fork and merge with
  * the branch.
  *
- * <p>Files have no reliable name, since each snapshot can have another. So earlier imports count as
- * the same source if they had one of the labels of the files.
+ * <p>A source is a name with labels. Files belong to it if they have that name and one of its
+ * labels, or exactly its labels, because snapshots often have a date in their names.
  *
  * @param schema of the branch, or of the new graph
  * @param by the keys that the caller has named, by label or relationship type
@@ -51,7 +54,7 @@ record OpenImport(Schema schema, Map<String, String> by) {
     private static final int SOURCE_MAX = 60;
 
     private Optional<String> knownKey(String label) {
-        return Optional.ofNullable(by.get(label)).or(() -> schema.importedKey(label));
+        return Optional.ofNullable(by.get(label)).or(() -> schema.importedKey(true, label));
     }
 
     private static Optional<String> uniqueKey(Schema of, String label) {
@@ -85,23 +88,28 @@ record OpenImport(Schema schema, Map<String, String> by) {
                 .toString();
     }
 
-    /** A label keeps its first source, and gets its latest key. */
+    /** All sources of a label get its latest key. */
     private Schema with(List<LabelRule> added) {
-        var noted = new LinkedHashMap<List<Object>, LabelRule>();
-        notes().forEach(rule -> noted.putIfAbsent(List.of(rule.isOfNodes(), rule.label()), rule));
-        for (LabelRule rule : added) {
-            noted.compute(
-                    List.of(rule.isOfNodes(), rule.label()),
-                    (_, old) ->
-                            old == null
-                                    ? (noted.size() < NOTES_MAX ? rule : null)
-                                    : note(
-                                            rule.isOfNodes(),
-                                            rule.label(),
-                                            rule.properties().stream().findFirst(),
-                                            old.argument()));
-        }
-        return withNotes(noted.values().stream(), schema);
+        var keys = new HashMap<List<Object>, Optional<String>>();
+        added.forEach(rule ->
+                keys.put(
+                        List.of(rule.isOfNodes(), rule.label()),
+                        rule.properties().stream().findFirst()));
+        return withNotes(
+                Stream.concat(notes(), added.stream())
+                        .map(rule ->
+                                note(
+                                        rule.isOfNodes(),
+                                        rule.label(),
+                                        keys.getOrDefault(
+                                                List.of(rule.isOfNodes(), rule.label()),
+                                                rule.properties().stream().findFirst()),
+                                        rule.argument()))
+                        // The schema language has no name with a line break.
+                        .filter(rule -> (rule.label() + rule.properties()).lines().count() == 1)
+                        .distinct()
+                        .limit(NOTES_MAX),
+                schema);
     }
 
     /** A long load must not undo the indexes and constraints that came meanwhile. */
@@ -133,15 +141,12 @@ record OpenImport(Schema schema, Map<String, String> by) {
         return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
     }
 
-    /** By label, and by relationship type. */
+    /** By label. */
     private Map<String, String> keys(GraphRows read) {
         requireUsed(
                 Stream.concat(read.labels().keySet().stream(), read.types().keySet().stream())
                         .collect(Collectors.toSet()));
-        var keys = new HashMap<>(by);
-        notes().filter(rule -> !rule.isOfNodes() && read.types().containsKey(rule.label()))
-                .forEach(rule ->
-                        rule.properties().forEach(key -> keys.putIfAbsent(rule.label(), key)));
+        var keys = new HashMap<String, String>();
         for (String label : read.labels().keySet()) {
             knownKey(label)
                     .or(() -> uniqueKey(read.schema(), label))
@@ -152,7 +157,20 @@ record OpenImport(Schema schema, Map<String, String> by) {
         return keys;
     }
 
+    /** A key that the caller names is that of the label, if a type has the same name. */
+    private Map<String, String> typeKeys(GraphRows read) {
+        var keys = new HashMap<String, String>();
+        for (String type : read.types().keySet()) {
+            Optional.ofNullable(by.get(type))
+                    .filter(_ -> !read.labels().containsKey(type))
+                    .or(() -> schema.importedKey(false, type))
+                    .ifPresent(key -> keys.put(type, key));
+        }
+        return keys;
+    }
+
     private Schema noting(GraphRows read, Map<String, String> keys, String source) {
+        Map<String, String> typeKeys = typeKeys(read);
         return with(
                 Stream.concat(
                                 read.labels().keySet().stream()
@@ -167,7 +185,7 @@ record OpenImport(Schema schema, Map<String, String> by) {
                                                 note(
                                                         false,
                                                         name,
-                                                        Optional.ofNullable(keys.get(name)),
+                                                        Optional.ofNullable(typeKeys.get(name)),
                                                         source)))
                         .toList());
     }
@@ -193,10 +211,7 @@ record OpenImport(Schema schema, Map<String, String> by) {
                     "The files are %s, whose nodes have no ids that stay the same in the next file, so they cannot be found in the graph: name the property that identifies the nodes of each label, with --by LABEL=PROPERTY, or import into a new graph"
                             .formatted(read.format()));
         }
-        Set<String> sources =
-                notes().filter(rule -> rule.isOfNodes() && read.labels().containsKey(rule.label()))
-                        .map(LabelRule::argument)
-                        .collect(Collectors.toCollection(TreeSet::new));
+        List<String> sources = sources(read, file);
         var labels = new ArrayList<>(read.labels().keySet());
         var types = new ArrayList<>(read.types().keySet());
         Schema noted =
@@ -207,19 +222,49 @@ record OpenImport(Schema schema, Map<String, String> by) {
         notes().filter(rule -> sources.contains(rule.argument()))
                 .forEach(rule -> {
                     (rule.isOfNodes() ? labels : types).add(rule.label());
-                    rule.properties().forEach(key -> keys.putIfAbsent(rule.label(), key));
+                    if (rule.isOfNodes()) {
+                        rule.properties().forEach(key -> keys.putIfAbsent(rule.label(), key));
+                    }
                 });
         var tables =
                 new LoadRequest.Tables(
-                        keys, List.of(), Optional.of(new LoadRequest.Snapshot(labels, types)));
+                        keys,
+                        List.of(),
+                        Optional.of(new LoadRequest.Snapshot(labels, types, typeKeys(read))));
         return new Converted(noted, read.sources(), mode, Optional.of(tables), Optional.of(schema));
     }
 
-    /** Two sources can have files of one name, such as those of Kuzu. */
+    /**
+     * The earlier sources to which the files belong. Branches can have given one source several
+     * names.
+     */
+    private List<String> sources(GraphRows read, String file) {
+        Set<String> own = read.labels().keySet();
+        var labels = new TreeMap<String, Set<String>>();
+        notes().filter(LabelRule::isOfNodes)
+                .forEach(rule ->
+                        labels.computeIfAbsent(rule.argument(), _ -> new HashSet<>())
+                                .add(rule.label()));
+        List<String> named =
+                labels.entrySet().stream()
+                        .filter(each ->
+                                each.getKey().matches(Pattern.quote(source(file)) + "( #[0-9]+)?")
+                                        && !Collections.disjoint(each.getValue(), own))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return named.isEmpty()
+                ? labels.entrySet().stream()
+                        .filter(each -> each.getValue().equals(own))
+                        .map(Map.Entry::getKey)
+                        .toList()
+                : named;
+    }
+
+    /** Two sources can have files of one name. */
     private String unusedSource(String file) {
         Set<String> used = notes().map(LabelRule::argument).collect(Collectors.toSet());
         return Stream.iterate(1, number -> number + 1)
-                .map(number -> source(file) + (number == 1 ? "" : " " + number))
+                .map(number -> source(file) + (number == 1 ? "" : " #" + number))
                 .filter(name -> !used.contains(name))
                 .findFirst()
                 .orElseThrow();
@@ -274,16 +319,28 @@ record OpenImport(Schema schema, Map<String, String> by) {
                                 .formatted(type.declaredName()));
             }
             type.key().forEach(key -> keys.put(type.declaredName(), key.name()));
+            Optional<String> known = knownKey(type.name()).or(() -> uniqueKey(schema, type.name()));
+            if (type instanceof NodeType
+                    && known.filter(key -> !key.equals(keys.get(type.name()))).isPresent()) {
+                throw invalid(
+                        "The graph finds the nodes %s by `%s`, which is no key of the files: map a column to it, as in FILE:%<s=COLUMN, or name another key with --by"
+                                .formatted(type.name(), known.orElseThrow()));
+            }
             if (type instanceof NodeType) {
                 added.add(
                         note(
                                 true,
                                 type.name(),
                                 Optional.ofNullable(keys.get(type.name())),
-                                unusedSource(type.name())));
+                                notes().filter(rule ->
+                                                rule.isOfNodes()
+                                                        && rule.label().equals(type.name()))
+                                        .map(LabelRule::argument)
+                                        .findFirst()
+                                        .orElseGet(() -> unusedSource(type.name()))));
             }
         }
-        by.forEach(keys::putIfAbsent);
+        keys.putAll(by);
         List<String> texts =
                 tables.inputs().stream()
                         .filter(file -> !file.isTyped())

@@ -93,9 +93,11 @@ public record LoadRequest(
      *
      * @param labels those of the rows, and any others that a sync covers
      * @param types of relationships, likewise
+     * @param typeKeys the keys of relationship types, which can have the names of labels
      */
-    public record Snapshot(List<String> labels, List<String> types) {
+    public record Snapshot(List<String> labels, List<String> types, Map<String, String> typeKeys) {
         public Snapshot {
+            typeKeys = Collections.unmodifiableMap(new TreeMap<>(typeKeys));
             labels = labels.stream().distinct().sorted().toList();
             types = types.stream().distinct().sorted().toList();
         }

@@ -145,14 +145,16 @@ public record LabelRule(
 
     /**
      * Equal for two rules that exclude each other: they have one kind, on the same labels and
-     * properties. Uniqueness and key constraints count as the range index that they have.
+     * properties. Uniqueness and key constraints count as the range index that they have. Several
+     * sources can have a label.
      */
     public List<Object> subject() {
         return List.of(
                 kind.isUnique() ? Kind.RANGE_INDEX : kind,
                 isOfNodes,
                 ValueMap.setOf(labels()),
-                properties);
+                properties,
+                kind == Kind.IMPORTED ? argument : "");
     }
 
     /** Whether two rules differ at most in their names. */

@@ -213,12 +213,15 @@ public final class Schema {
         return labelRules;
     }
 
-    /** The property by which the imports of an open graph have identified the nodes of a label. */
-    public Optional<String> importedKey(String label) {
+    /**
+     * The property by which the imports of an open graph have identified the entities of a label or
+     * type.
+     */
+    public Optional<String> importedKey(boolean isOfNodes, String label) {
         return labelRules().stream()
                 .filter(rule ->
                         rule.kind() == LabelRule.Kind.IMPORTED
-                                && rule.isOfNodes()
+                                && rule.isOfNodes() == isOfNodes
                                 && rule.label().equals(label))
                 .flatMap(rule -> rule.properties().stream())
                 .findFirst();

@@ -131,7 +131,8 @@ record GraphFileImport(
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(files.size()),
-                        Optional.of(context.rules().by()));
+                        Optional.of(context.rules().by()),
+                        Optional.of(context.rules().source()));
         try {
             return upload.propose(choices, Proposal.class);
         } finally {

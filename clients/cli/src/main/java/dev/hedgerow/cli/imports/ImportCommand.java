@@ -120,7 +120,16 @@ public final class ImportCommand {
             List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark);
             var rules =
                     new ImportContext.Rules(
-                            yes, sync, missing, Optional.ofNullable(repeated), fileOptions.by);
+                            yes,
+                            sync,
+                            missing,
+                            Optional.ofNullable(repeated),
+                            fileOptions.by,
+                            String.valueOf(
+                                    Path.of(files.getFirst())
+                                            .toAbsolutePath()
+                                            .normalize()
+                                            .getFileName()));
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             return files(of, inputs, scopes, fileOptions, hasOptions);

@@ -43,13 +43,15 @@ record ImportContext(
      * The options of the command.
      *
      * @param chosen the value of {@code --repeated}, if it is given
+     * @param source the name of the first file, directory or archive
      */
     record Rules(
             boolean yes,
             boolean sync,
             MissingNodes missing,
             Optional<RepeatedKeys> chosen,
-            Map<String, String> by) {
+            Map<String, String> by,
+            String source) {
         RepeatedKeys repeated() {
             return chosen.orElse(RepeatedKeys.LAST);
         }

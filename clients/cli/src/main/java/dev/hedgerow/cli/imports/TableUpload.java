@@ -76,7 +76,8 @@ final class TableUpload implements AutoCloseable {
                                                 ? Import.DecimalMark.COMMA
                                                 : Import.DecimalMark.POINT),
                         Optional.of(files.size()),
-                        Optional.of(rules.by()));
+                        Optional.of(rules.by()),
+                        Optional.empty());
         try {
             return upload.propose(chosen, TableProposal.class);
         } finally {

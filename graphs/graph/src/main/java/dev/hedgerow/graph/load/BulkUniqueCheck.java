@@ -142,21 +142,25 @@ public final class BulkUniqueCheck implements AutoCloseable {
         while (sorted.hasNext()) {
             KeyedBytes next = sorted.next();
             if (!same.isEmpty() && !Arrays.equals(key, next.key())) {
-                settle(target, same);
+                settle(target, key, same);
                 same.clear();
             }
             key = next.key();
             same.add(ValueClaim.read(next));
         }
         if (!same.isEmpty()) {
-            settle(target, same);
+            settle(target, key, same);
         }
     }
 
-    private void settle(BulkLoadSink target, List<ValueClaim> turns) {
+    private void settle(BulkLoadSink target, byte[] values, List<ValueClaim> turns) {
         ValueClaim first = turns.getFirst();
         Set<Tuple> released = new HashSet<>();
-        turns.stream().filter(each -> !each.takes()).forEach(each -> released.add(each.entity()));
+        for (ValueClaim each : turns) {
+            if (!each.takes()) {
+                released.add(each.entity());
+            }
+        }
         ValueClaim taker = null;
         for (ValueClaim valueClaim : turns) {
             if (released.contains(valueClaim.entity())) {
@@ -174,17 +178,18 @@ public final class BulkUniqueCheck implements AutoCloseable {
             return;
         }
         ValueClaim claim = taker;
-        holder(first)
+        holder(first, values)
                 .filter(holder -> !released.contains(holder))
                 .ifPresent(holder -> alike(claim, holder));
         target.put(key, claim.entity().encode());
     }
 
-    private Optional<Tuple> holder(ValueClaim valueClaim) {
-        if (rebuilt.contains(List.of((long) valueClaim.type(), valueClaim.values().number(0)))) {
+    private Optional<Tuple> holder(ValueClaim valueClaim, byte[] key) {
+        if (!rebuilt.isEmpty()
+                && rebuilt.contains(
+                        List.of((long) valueClaim.type(), valueClaim.values().number(0)))) {
             return Optional.empty();
         }
-        byte[] key = valueClaim.key();
         return stored.get(key, 0, key.length).map(Entry::tuple);
     }
 

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,9 @@ final class NodeJoin {
     private final List<Label> labels;
     private final ExternalSorter stored;
     private final ExternalSorter changes;
+
+    /** For a snapshot, the stored nodes that its keys have found, by its own ids. */
+    private final ExternalSorter matches;
 
     /** A node with the present key. */
     private static final class Candidate {
@@ -66,14 +71,17 @@ final class NodeJoin {
         labels = out.tables.labels();
         stored = out.newSorter();
         changes = out.newSorter();
+        matches = out.newSorter();
     }
 
     void run() {
-        try (changes) {
+        try (changes;
+                matches) {
             try (stored) {
                 findStored();
                 join(new PeekingCursor(out.tables.mentions()), new PeekingCursor(stored.sorted()));
             }
+            joinById(out.tables.mentionsById(), new PeekingCursor(matches.sorted()));
             apply(new PeekingCursor(changes.sorted()));
         }
     }
@@ -227,8 +235,14 @@ final class NodeJoin {
 
     private void joinRow(Label label, Mention row, List<Candidate> candidates) {
         List<Candidate> found = label.key().isEmpty() ? List.of() : find(label, row, candidates);
+        TableShape shape = out.tables.shapes().get(row.shape());
+        if (found.isEmpty() && shape.isWhole()) {
+            // Another label may find it. This candidate only tells that the key is repeated.
+            candidates.add(new Candidate(new UUID(0, 0), row.key(), true));
+            candidates.getLast().row = row;
+            return;
+        }
         if (found.isEmpty()) {
-            TableShape shape = out.tables.shapes().get(row.shape());
             OpenValues.ByName properties =
                     out.tables.properties(shape, TableShape.decode(row.cells()));
             UUID id =
@@ -266,6 +280,8 @@ final class NodeJoin {
                     row.place(),
                     named(label, row) + " exists already",
                     "use the mode merge or replace");
+        } else if (shape.isWhole()) {
+            matches.add(row.cells(), Tuple.of(node.id).encode());
         } else {
             changes.add(Tuple.of(node.id).encode(), Tuple.of(label.name(), row.encode()).encode());
         }
@@ -294,6 +310,64 @@ final class NodeJoin {
                             .formatted(named(label, end), end.end() % 2 == 0 ? "from" : "to"),
                     "load the node too, or correct the key and its type");
         }
+    }
+
+    /** Decides what becomes of each node of a snapshot, and passes that on to its relationships. */
+    private void joinById(Iterator<KeyedBytes> mentions, PeekingCursor found) {
+        String present = "";
+        Candidate node = null;
+        while (mentions.hasNext()) {
+            KeyedBytes record = mentions.next();
+            Mention next = Mention.decode(record.value());
+            String id = Tuple.decode(record.key()).string(0);
+            if (next.end() < 0) {
+                var ids = new LinkedHashSet<UUID>();
+                byte[] key = Tuple.of(id).encode();
+                for (KeyedBytes match = found.peek();
+                        match != null && Arrays.equals(match.key(), key);
+                        match = found.peek()) {
+                    ids.add((UUID) Objects.requireNonNull(Tuple.decode(match.value()).get(0)));
+                    found.next();
+                }
+                present = id;
+                node = joinWhole(next, ids);
+            } else if (node != null && id.equals(present)) {
+                // Only a node that was refused is missing.
+                new RelationshipJoin.End(
+                                next.end(),
+                                node.id,
+                                node.isNew,
+                                next.end() % 2 == 0 ? record.value() : new byte[0])
+                        .addTo(ends);
+            }
+        }
+    }
+
+    private Candidate joinWhole(Mention row, SequencedSet<UUID> found) {
+        TableShape shape = out.tables.shapes().get(row.shape());
+        if (found.isEmpty()) {
+            List<String> key = List.of(out.tables.label(shape.name()).key().orElseThrow());
+            return new Candidate(
+                    out.insert(
+                            shape,
+                            TableShape.decode(row.cells()),
+                            List.of(),
+                            key,
+                            _ -> false,
+                            row.place()),
+                    row.key(),
+                    true);
+        }
+        if (found.size() > 1) {
+            out.refuse(
+                    row.place(),
+                    "the keys of the labels %s find different nodes"
+                            .formatted(String.join(" and ", shape.labels())),
+                    "delete one of these nodes, or give the labels keys that agree");
+        }
+        changes.add(
+                Tuple.of(found.getFirst()).encode(), Tuple.of(shape.name(), row.encode()).encode());
+        return new Candidate(found.getFirst(), row.key(), false);
     }
 
     private void apply(PeekingCursor sorted) {

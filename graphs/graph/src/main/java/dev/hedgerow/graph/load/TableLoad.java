@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * constraints.
  *
  * <p>A {@linkplain LoadRequest.Snapshot snapshot} names the ends of its relationships by ids of its
- * own. One more join, of its nodes and ends by that id, turns them into keys.
+ * own. So only its nodes are joined by key, and the result is joined with its nodes and ends by
+ * that id.
  */
 final class TableLoad implements AutoCloseable {
     /** Of labels, of relationship types, and of sets of columns. */
@@ -70,11 +71,12 @@ final class TableLoad implements AutoCloseable {
     private final Map<String, Label> labels = new LinkedHashMap<>();
     private final Map<TableShape, Map<String, String>> declared = new IdentityHashMap<>();
 
-    /** The nodes of a snapshot, each followed by the ends that have its id. */
     private final ExternalSorter byId;
 
     private final Set<String> covered;
+    private final Map<String, Optional<String>> typeKeys = new HashMap<>();
     private @Nullable List<KeyedBytes> kept;
+    private @Nullable List<KeyedBytes> keptById;
     private long relationships;
     private long keys;
     private boolean hasUnread;
@@ -95,7 +97,8 @@ final class TableLoad implements AutoCloseable {
     /**
      * A row of a table, or one end of a relationship, in the sorter.
      *
-     * @param cells encoded; empty for the target of a relationship, whose source has them
+     * @param cells encoded; empty for the target of a relationship, whose source has them. Under
+     *     its keys, a node of a snapshot has its id here
      * @param end for a relationship, twice its number, and one more for its target; else -1
      */
     @SuppressWarnings("ArrayRecordComponent")
@@ -280,13 +283,13 @@ final class TableLoad implements AutoCloseable {
     private int addWhole(Row.NodeRow node, int file) {
         OpenValues.ByName properties = properties(node.values(), node.place());
         List<String> names = OpenRow.names(node.values().get("labels"));
-        Optional<Label> keyed =
+        List<Label> keyed =
                 names.stream()
                         .sorted()
                         .map(labels::get)
                         .filter(Objects::nonNull)
                         .filter(label -> properties.containsKey(label.key().orElseThrow()))
-                        .findFirst();
+                        .toList();
         if (keyed.isEmpty()) {
             violations.add(
                     node.place().toString(),
@@ -298,16 +301,21 @@ final class TableLoad implements AutoCloseable {
                     "name the property that identifies the nodes of its label, with --by LABEL=PROPERTY");
             return 0;
         }
-        Label label = keyed.get();
-        KeyValue key =
-                KeyValue.of(
-                        Objects.requireNonNull(properties.get(label.key().orElseThrow())), false);
-        int shape = wholeShape(label.name(), names, List.of());
+        int shape = wholeShape(keyed.getFirst().name(), names, List.of());
+        byte[] id = Tuple.of(String.valueOf(node.values().get("id"))).encode();
+        // The stored node can lack any of the labels, so each one looks for it.
+        for (Label label : keyed) {
+            KeyValue key =
+                    KeyValue.of(
+                            Objects.requireNonNull(properties.get(label.key().orElseThrow())),
+                            false);
+            add(label, new Mention(shape, file, node.place().line(), key, id, -1));
+        }
         byte[] cells = Values.encode(properties);
-        add(label, new Mention(shape, file, node.place().line(), key, cells, -1));
         byId.add(
                 Tuple.of(String.valueOf(node.values().get("id")), 0).encode(),
-                new Mention(shape, file, 0, key, new byte[0], -1).encode());
+                new Mention(shape, file, node.place().line(), KeyValue.of("", false), cells, -1)
+                        .encode());
         return cells.length;
     }
 
@@ -356,34 +364,6 @@ final class TableLoad implements AutoCloseable {
         return shapeNumber(
                 List.of(name, names, ends),
                 () -> new TableShape(name, ends, List.of(), Optional.empty(), names, true));
-    }
-
-    /** Gives each end of a snapshot the label and the key of its node. */
-    private void nameEnds() {
-        Mention node = null;
-        String id = "";
-        for (Iterator<KeyedBytes> sorted = byId.sorted(); sorted.hasNext(); ) {
-            KeyedBytes record = sorted.next();
-            Mention next = Mention.decode(record.value());
-            String own = Tuple.decode(record.key()).string(0);
-            if (next.end() < 0) {
-                node = next;
-                id = own;
-            }
-            // Only a node that was refused is missing.
-            else if (node != null && own.equals(id)) {
-                add(
-                        label(shapes.get(node.shape()).name()),
-                        new Mention(
-                                next.shape(),
-                                next.file(),
-                                next.line(),
-                                node.key(),
-                                next.cells(),
-                                next.end()));
-            }
-        }
-        byId.close();
     }
 
     private @Nullable Object cell(RowBatch batch, RawVector vector, int row) {
@@ -457,7 +437,7 @@ final class TableLoad implements AutoCloseable {
     private void addRelationship(
             RowBatch batch, int row, int number, int file, @Nullable Object[] cells) {
         TableShape shape = shapes.get(number);
-        String own = tables.keys().get(shape.name());
+        String own = keyOfType(shape.name()).orElse(null);
         boolean isValid = own == null || key(batch, row, shape, own, cells).isPresent();
         List<Optional<KeyValue>> ends =
                 Stream.of(batch.from().getFirst(), batch.to().getFirst())
@@ -606,7 +586,7 @@ final class TableLoad implements AutoCloseable {
                         .toList();
         Optional<String> given =
                 Optional.ofNullable(tables.keys().get(label))
-                        .or(() -> rowMapper.schema().importedKey(label).filter(isColumn));
+                        .or(() -> rowMapper.schema().importedKey(true, label).filter(isColumn));
         if (given.isEmpty() && unique.size() > 1 && !unique.contains(DEFAULT_KEY)) {
             throw withoutKey(
                     "%s are unique for %s".formatted(String.join(" and ", unique), label), label);
@@ -631,7 +611,7 @@ final class TableLoad implements AutoCloseable {
      * @param isSmall whether the rows are kept in memory, so that they can be joined again
      */
     void finish(LoadRequest.Mode mode, boolean isSmall) {
-        nameEnds();
+
         for (String name : hasUnread || isSnapshot() ? Set.<String>of() : tables.keys().keySet()) {
             if (!shapes.isEmpty()
                     && !labels.containsKey(name)
@@ -651,10 +631,22 @@ final class TableLoad implements AutoCloseable {
             }
         }
         if (isSmall) {
-            var all = new ArrayList<KeyedBytes>();
-            sorter.sorted().forEachRemaining(all::add);
-            kept = all;
+            kept = list(sorter);
+            keptById = list(byId);
         }
+    }
+
+    private static List<KeyedBytes> list(ExternalSorter records) {
+        var all = new ArrayList<KeyedBytes>();
+        records.sorted().forEachRemaining(all::add);
+        return all;
+    }
+
+    /**
+     * The nodes of a snapshot with their properties, each followed by the ends that have its id.
+     */
+    Iterator<KeyedBytes> mentionsById() {
+        return keptById == null ? byId.sorted() : keptById.iterator();
     }
 
     Iterator<KeyedBytes> mentions() {
@@ -718,7 +710,15 @@ final class TableLoad implements AutoCloseable {
 
     /** The key property of a relationship type. */
     Optional<String> keyOfType(String type) {
-        return Optional.ofNullable(tables.keys().get(type));
+        return typeKeys.computeIfAbsent(
+                type,
+                _ ->
+                        Optional.ofNullable(
+                                        tables.snapshot()
+                                                .map(LoadRequest.Snapshot::typeKeys)
+                                                .orElse(tables.keys())
+                                                .get(type))
+                                .or(() -> rowMapper.schema().importedKey(false, type)));
     }
 
     /** The properties in the cells of a row. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +26,17 @@ public final class JsonGraphs {
     private static final String NODES = "nodes";
     private static final Set<String> ARRAYS = Set.of(NODES, "links", "edges");
 
+    private static final Pattern EMPTY =
+            Pattern.compile("\"nodes\":\\s*\\[\\s*],\\s*\"(links|edges)\":\\s*\\[\\s*]");
+
     private JsonGraphs() {}
 
     /** Whether the first element of an array of nodes or links is in the top level of the file. */
     public static boolean isNodeLink(Path file) {
         try (RowSource source =
                 JsonObjects.ofMembers(Compression.open(file), file.toString(), ARRAYS)) {
-            return source.next().orElse(null) instanceof Row.NodeRow;
+            return source.next().orElse(null) instanceof Row.NodeRow
+                    || EMPTY.matcher(FileFormat.head(file)).find();
         }
     }
 

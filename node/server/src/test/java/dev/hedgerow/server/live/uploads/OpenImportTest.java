@@ -114,7 +114,7 @@ final class OpenImportTest {
                     edgelist | a b/b c/ | b c/a b/c d/ | EDGE | Node
                     tsv | a\tr\tb/b\tr\ta/ | a\tr\tb/b\tr\ta/b\tr\tc/ | r | Node
                     nt | <x:a> <x:p#r> <x:b> ./ | <x:a> <x:p#r> <x:b> ./<x:a> <x:p#r> <x:c> ./ | r | Resource
-                    gml | graph [ node [ id 0 label "a" ] ] | graph [ node [ id 0 label "b" ] node [ id 1 label "a" ] edge [ source 0 target 1 ] ] | EDGE | Node
+                    gml | graph [ node [ id 1 label "a" ] ] | graph [ node [ id 0 label "b" ] node [ id 1 label "a" ] edge [ source 0 target 1 ] ] | EDGE | Node
                     json | {"nodes": [{"name": "a"}], "links": []} | {"nodes": [{"name": "b"}, {"name": "a"}], "links": [{"source": 0, "target": 1}]} | EDGE | Node
                     gexf | <gexf><graph><nodes><node id="a"></node></nodes></graph></gexf> | <gexf><graph><nodes><node id="b"></node><node id="a"></node></nodes><edges><edge source="a" target="b"></edge></edges></graph></gexf> | EDGE | Node
                     cypher | CREATE CONSTRAINT FOR (p:P) REQUIRE p.k IS UNIQUE; CREATE (:P {k: 1, at: date('2020-01-01')}); | CREATE (:P {k: 2})-[:R {x: [1.5]}]->(:P {k: 1, at: date('2020-01-01')}); | R | P
@@ -168,7 +168,7 @@ final class OpenImportTest {
         String script = "CREATE (:New:P {k: 1});";
 
         List<String> preview =
-                counts(update(Map.of("sync", true, "preview", true), "b.cypher", script));
+                counts(update(Map.of("sync", true, "preview", true), "a.cypher", script));
 
         assertThat(preview)
                 .contains(
@@ -178,10 +178,86 @@ final class OpenImportTest {
                         "R +0 ~0 -1",
                         "P +0 ~0 -2",
                         "Town +0 ~0 -1");
-        assertThat(counts(update(SYNC, "b.cypher", script))).isEqualTo(preview);
+        assertThat(counts(update(SYNC, "a.cypher", script))).isEqualTo(preview);
         assertThat(query("MATCH (n) RETURN labels(n) AS l, n.k, COUNT { (n)-->() } ORDER BY l"))
                 .isEqualTo(
                         "[[['Note'],null,0],[['Other'],1,1],[['P'],null,1],[['P','Starred','New'],1,0],[['Starred'],3,0]]");
+    }
+
+    @Test
+    void gmlOfNetworkxIsFoundByItsLabels() {
+        create(Map.of(), "a.gml", "graph [ node [ id 0 label \"a\" ] ]");
+
+        assertThat(counts(update(SYNC, "a.gml", "graph [ node [ id 1 label \"a\" ] ]")))
+                .containsExactly("Node +0 ~1 -0");
+    }
+
+    @Test
+    void nodeIsFoundByEachOfItsLabels() {
+        create(
+                Map.of("by", Map.of("A", "k", "P", "k")),
+                "a.cypher",
+                "CREATE (:P {k: 1}), (:A {k: 2}), (:A {k: 3}), (:P {k: 3});");
+        query("MATCH (n) CREATE (:Note)-[:ABOUT]->(n)");
+
+        assertThat(
+                        update(
+                                        SYNC,
+                                        "a.cypher",
+                                        "CREATE (:A:P {k: 3}), (:A:P {k: 4}), (:P {k: 4});")
+                                .body())
+                .contains("find different nodes", "P with k '4' is already in");
+        ok(update(SYNC, "a.cypher", "CREATE (:A:P {k: 1}), (:A:P {k: 2});"));
+        assertThat(query("MATCH (:Note)-->(n:A:P) RETURN n.k ORDER BY n.k")).isEqualTo("[[1],[2]]");
+    }
+
+    @Test
+    void sourcesThatShareALabelOrTypeStayApart() {
+        create(
+                Map.of("by", Map.of("P", "k", "Unit", "k")),
+                "hr.cypher",
+                "CREATE (:P {k: 1})-[:IN]->(:Unit {k: 1});");
+        ok(
+                update(
+                        Map.of("by", Map.of("Account", "k")),
+                        "crm.cypher",
+                        "CREATE (:P {k: 1})-[:IN]->(:Account {k: 1});"));
+
+        assertThat(counts(update(SYNC, "hr.cypher", "CREATE (:P {k: 1})-[:IN]->(:Unit {k: 1});")))
+                .isEmpty();
+        assertThat(counts(update(SYNC, "crm.cypher", "CREATE (:P {k: 1}), (:Account {k: 1});")))
+                .containsExactly("IN +0 ~0 -1");
+    }
+
+    @Test
+    void branchesThatImportedFilesOfOtherNamesBothMerge() {
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        for (String branch : List.of("a", "b")) {
+            ok(server.post("/v1/graphs/%s/branches".formatted(graph), Map.of("name", branch)));
+            ok(update(Map.of("on", branch), branch + ".edgelist", "x " + branch + "\n"));
+        }
+
+        List.of("a", "b")
+                .forEach(branch ->
+                        ok(
+                                server.post(
+                                        "/v1/graphs/%s/merge".formatted(graph),
+                                        Map.of("from", branch))));
+
+        assertThat(query("MATCH (n) RETURN n.id ORDER BY n.id")).isEqualTo("[['a'],['b'],['x']]");
+        assertThat(update(SYNC, "c.json", "{\"nodes\": [], \"links\": []}").body())
+                .contains("without any node");
+    }
+
+    @Test
+    void relationshipTypeHasItsOwnKey() {
+        String script =
+                "CREATE (a:L {id: 1})-[:L]->(a), (a)-[:K {k: 1}]->(a), (a)-[:K {k: 2}]->(a), (:L:`a\nb` {id: 2});";
+        create(Map.of("by", Map.of("L", "id", "K", "k")), "a.cypher", script);
+
+        assertThat(counts(update(SYNC, "a.cypher", script))).isEmpty();
+        assertThat(counts(update(Map.of(), "a.cypher", "CREATE (a:L {id: 1})-[:K {k: 3}]->(a);")))
+                .containsExactly("K +1 ~0 -0");
     }
 
     @Test
@@ -230,6 +306,8 @@ final class OpenImportTest {
                 .isEqualTo("[[1,31,'1','Bonn'],[null,null,2,'Kiel']]");
         assertThat(counts(update(SYNC, "people.csv", "id,mail\n1,a\n2,b\n")))
                 .containsExactly("Person +0 ~2 -0");
+        assertThat(update(SYNC, "people.csv", "id,x\n1,a\n2,b\n").body())
+                .contains("Person by `mail`");
     }
 
     @Test
