@@ -108,7 +108,10 @@ def merge_preview_repr(self: models.MergePreview) -> str:
 
 def merge_preview_str(self: models.MergePreview) -> str:
     conflicts = count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
-    return plain(f"{self.from_} into {self.into}: {counts_text(self.counts)}, {conflicts}")
+    rows = counts_text(self.counts)
+    if self.recreated:
+        rows += f", {count_text(self.recreated, 'row')} deleted and created again with equal values"
+    return plain(f"{self.from_} into {self.into}: {rows}, {conflicts}")
 
 
 def merge_preview_repr_html(self: models.MergePreview) -> str:

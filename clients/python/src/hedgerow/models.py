@@ -266,6 +266,10 @@ class MergePreview:
     in_conflict: int = 0
     #: The ``after`` of the next page of conflicts; absent on the last one
     next: str | None = None
+    #: The number of nodes and relationships that were deleted and created again with the same
+    #: element id and equal values. They are merged too, but are neither in ``counts`` nor in
+    #: ``changes``.
+    recreated: int = 0
 
     __repr__ = _methods.merge_preview_repr
     __str__ = _methods.merge_preview_str
@@ -294,6 +298,9 @@ class ReviewEffect:
     checks_not_run: dict[str, str]
     #: Why the protection of ``into`` does not let the caller merge
     objection: str | None = None
+    #: The number of nodes and relationships that were deleted and created again with the same
+    #: element id and equal values. They are merged too, but are not in ``counts``.
+    recreated: int = 0
 
 
 @dataclass(frozen=True, slots=True)

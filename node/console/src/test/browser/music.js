@@ -113,7 +113,8 @@ await step("a review groups equal changes, names the ends of edges and marks wha
     await page.goto(link(`/g/music/reviews/${review.id}`));
     await page
         .locator(".change-group", { hasText: "price becomes 2.5 on 20 Employee" })
-        .getByText("Show 17 more")
+        .getByRole("row")
+        .nth(20)
         .waitFor();
     await page.getByRole("button", { name: /^Playlist Playlist number 5,.* to Track Track number 5,/ }).waitFor();
     assert.deepEqual(await page.locator(".row-values .changed code").allTextContents(), ["name"]);

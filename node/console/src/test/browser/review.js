@@ -252,7 +252,6 @@ await step("a reviewer leaves a group out by keyboard", async () => {
     const before = page.url();
     await page.goto(link(`/g/memory/reviews/${id}`));
     await page.locator("ins", { hasText: "a large" }).waitFor();
-    await page.getByRole("button", { name: "Show 22 more" }).press("Enter");
     await page.getByRole("link", { name: "25", exact: true }).waitFor();
     await page.getByRole("button", { name: "vector(40)" }).press("Enter");
     await page.getByRole("dialog").getByText("0.609375").waitFor();
@@ -265,6 +264,35 @@ await step("a reviewer leaves a group out by keyboard", async () => {
     await page.locator(".left-out", { hasText: "Not true" }).waitFor();
     await page.getByRole("button", { name: "Merge 27 changes" }).waitFor();
     await checkAccessibility("groups");
+    await page.goto(before);
+});
+
+await step("rows of one label are a table, and rebuilt rows are one line", async () => {
+    const run = (at, cypher) => api("POST", "/v1/graphs/index/query", { at, cypher });
+    const build = "UNWIND range(1, 9) AS i MERGE (f:F {name: 'f' + i}) SET f.lines = i, f.file = 'a.py'";
+    await api("POST", "/v1/graphs", { name: "index" });
+    await run("main", `${build} FOREACH (n IN [i] | CREATE (:G {name: 'g' + i, size: i, kind: 'old'}))`);
+    await api("POST", "/v1/graphs/index/branches", { name: "dev" });
+    await run("dev", "MATCH (f:F) DELETE f");
+    await run("dev", build);
+    await run("dev", "MATCH (g:G) WHERE g.size < 3 SET g.kind = 'new'");
+    await run("dev", "MATCH (g:G {size: 3}) SET g.size = 30");
+    await run("dev", "UNWIND range(1, 60) AS i CREATE (:H {name: 'h' + i, size: i})");
+    const { id } = await api("POST", "/v1/graphs/index/reviews", { from: "dev" });
+    const before = page.url();
+    await page.goto(link(`/g/index/reviews/${id}`));
+    await page.getByRole("button", { name: "Merge 63 changes" }).waitFor();
+    await page.getByText("9 rows deleted and created again with equal values").waitFor();
+    const row = (name) => page.getByRole("row").filter({ has: page.getByRole("link", { name, exact: true }) });
+    assert.deepEqual(await row("g3").locator(".changed-cell").allTextContents(), ["3 → 30"]);
+    assert.deepEqual(await row("g3").locator("td.faint").allTextContents(), ["old"]);
+    await page.getByRole("button", { name: "Show 57 more" }).press("Enter");
+    await page.getByRole("button", { name: "Show 10 more" }).press("Enter");
+    await page.getByRole("group", { name: "Rows of H" }).getByRole("row").nth(60).waitFor();
+    await row("g3").getByRole("link").press("x");
+    await page.keyboard.press("Enter");
+    await page.getByRole("button", { name: "Merge 62 changes" }).waitFor();
+    await checkAccessibility("tables");
     await page.goto(before);
 });
 

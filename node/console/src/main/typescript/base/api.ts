@@ -316,6 +316,8 @@ export interface ChangeGroup {
     rows: number;
     /** Whether it has the same change of many rows */
     many: boolean;
+    /** Whether its rows were deleted and created again with the same element id and equal values. This group comes first, has no samples, and is not in the summary. */
+    recreated: boolean;
     /** What it does; absent for one row */
     title?: string;
     /** Its first rows, whose `before` and `data` lack the vectors */
@@ -1488,6 +1490,8 @@ export interface MergePreview {
     intoCommit: string;
     /** The numbers of inserted, changed and deleted rows by type */
     counts: Record<string, Counts>;
+    /** The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are neither in `counts` nor in `changes`. */
+    recreated: number;
     changes: Change[];
     /** What changes in the schema */
     schema: string[];
@@ -2346,6 +2350,8 @@ export interface ReviewEffect {
     decisions: string;
     /** The numbers of rows that queries read differently afterwards, by type */
     counts: Record<string, Counts>;
+    /** The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are not in `counts`. */
+    recreated: number;
     /** The number of conflicts without a decision that applies */
     openConflicts: number;
     /** Why the merge would be refused otherwise */

@@ -11,7 +11,7 @@ export type ReviewState = "open" | "returned" | "merged" | "closed";
 export type Take = "base" | "ours" | "theirs";
 
 const CONFLICTS = 100;
-const CHANGES = 50;
+export const CHANGES = 50;
 /** The further groups that a page has in a memory. */
 const ENTRIES = 950;
 

@@ -5,46 +5,89 @@ import { count, plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
-import { type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
+import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
 import { Entries, EntryTexts } from "./entries";
 import { ChangeRow, LeaveOutButton, type RowOptions, Sign } from "./row";
+import { ChangeTable, ROWS_MIN, tableKey } from "./table";
+
+/** Splits a list by a key, in the order in which the keys first occur. */
+function partition<T>(all: T[], key: (each: T) => string): [string, T[]][] {
+    const parts = new Map<string, T[]>();
+    all.forEach((each) => parts.get(key(each))?.push(each) ?? parts.set(key(each), [each]));
+    return [...parts];
+}
+
+/** The node gives each of many values a line of its own, for a terminal. */
+const joined = (values: string[]): string[] =>
+    values.join("\n").replaceAll(":\n  ", ": ").replaceAll("\n  ", ", ").split("\n");
 
 function Group({ group, seen, options }: { group: ChangeGroup; seen: Seen; options: RowOptions }) {
-    const { id, op, many, title, samples } = group;
-    const [isOpen, setOpen] = useState(false);
+    const { id, op, many, recreated, title, samples } = group;
+    const [isClicked, setClicked] = useState(false);
+    // a table that fits on one page says more than the distinct values of its columns
+    const isOpen = isClicked || (many && !recreated && samples.length < group.rows && group.rows <= CHANGES);
     const all = useGroupRows(seen, id, isOpen);
     const rows = all.data?.pages.flatMap((page) => page.changes) ?? samples;
     const left = group.rows - rows.length;
+    const more = left > 0 && (
+        <Button
+            small
+            data-row
+            className="more-rows"
+            onClick={() => (isOpen ? void all.fetchNextPage({ cancelRefetch: false }) : setClicked(true))}
+        >
+            {all.isFetching ? "Reading …" : rows.length === 0 ? "Show them" : `Show ${count(left)} more`}
+        </Button>
+    );
     return (
         <div className="change-group">
             {many && (
                 <div className="change-row">
                     <Sign op={op} />
-                    <b className="change-head">{title}</b>
+                    <div className="change-head">
+                        {recreated ? <span className="muted">{title}</span> : <b>{title}</b>}
+                        {rows.length === 0 && more}
+                    </div>
                     {options.leaveOut && <LeaveOutButton what={title!} onClick={() => options.leaveOut!(id, title!)} />}
                 </div>
             )}
-            {rows.map((change, index) => (
-                <ChangeRow
-                    key={change.view!.id}
-                    change={change}
-                    options={options}
-                    group={index === 0 && !many && title ? { id, title } : undefined}
-                />
-            ))}
-            {left > 0 && group.values.length > 0 && <Lines of={group.values} total={0} />}
-            {left > 0 && (
-                <Button
-                    small
-                    data-row
-                    className="more-rows"
-                    onClick={() => (isOpen ? void all.fetchNextPage({ cancelRefetch: false }) : setOpen(true))}
-                >
-                    {all.isFetching ? "Reading …" : `Show ${count(left)} more`}
-                </Button>
-            )}
+            {many
+                ? partition(rows, tableKey).map(([key, changes]) => (
+                      <ChangeTable key={key} changes={changes} options={options} />
+                  ))
+                : rows.map((change, index) => (
+                      <ChangeRow
+                          key={change.view!.id}
+                          change={change}
+                          options={options}
+                          group={index === 0 && title ? { id, title } : undefined}
+                      />
+                  ))}
+            {left > 0 && group.values.length > 0 && <Lines of={joined(group.values)} total={0} />}
+            {rows.length > 0 && more}
             {all.error && <Failure error={all.error} />}
         </div>
+    );
+}
+
+const DONE = { insert: "created", update: "changed", delete: "deleted" };
+
+/** The groups that are single rows of one label share a table. */
+function PlainGroups({ groups, seen, options }: { groups: ChangeGroup[]; seen: Seen; options: RowOptions }) {
+    return partition(groups, ({ id, title, samples }) => (title ? id : tableKey(samples[0]!))).map(([key, alike]) =>
+        alike.length < ROWS_MIN ? (
+            alike.map((group) => <Group key={group.id} group={group} seen={seen} options={options} />)
+        ) : (
+            <div key={key} className="change-group">
+                <div className="change-row">
+                    <Sign op={alike[0]!.op} />
+                    <b className="change-head">
+                        <bdi>{`${alike[0]!.samples[0]!.view!.label} ${DONE[alike[0]!.op]}`}</bdi>
+                    </b>
+                </div>
+                <ChangeTable changes={alike.flatMap((group) => group.samples)} options={options} />
+            </div>
+        ),
     );
 }
 
@@ -196,9 +239,7 @@ export function Groups({
     };
     return (
         <>
-            {groups.map(
-                (group) => !group.entry && <Group key={group.id} group={group} seen={seen} options={options} />,
-            )}
+            <PlainGroups groups={groups.filter((group) => !group.entry)} seen={seen} options={options} />
             <Entries groups={groups.filter((group) => group.entry)} leaveOut={options.leaveOut} />
             {chosen && (
                 <LeaveOutDialog

@@ -143,9 +143,13 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
     );
 }
 
-/** The number of changes, or that there is only a new schema. */
-const mergeText = ({ schema }: ReviewEffect, changes: number): string =>
-    changes === 0 && schema.length > 0 ? "Merge the schema" : `Merge ${plural(changes, "change")}`;
+/** The number of changes, or what else there is to merge. */
+const mergeText = ({ schema, recreated }: ReviewEffect, changes: number): string =>
+    changes > 0 || schema.length + recreated === 0
+        ? `Merge ${plural(changes, "change")}`
+        : schema.length > 0
+          ? "Merge the schema"
+          : "Merge the equal rows";
 
 /** What a reviewer can answer instead of a merge. */
 type Answer = "return" | "close";

@@ -1,5 +1,5 @@
 /** One changed row, as the node presents it. */
-import { createContext, use, useState } from "react";
+import { type KeyboardEvent, createContext, use, useState } from "react";
 import { ArrowRight, CircleMinus } from "lucide-react";
 import type { Caption, Change, ChangedField, Json, Schema } from "../base/api";
 import { Button, Failure, Link, TypeName } from "../base/parts";
@@ -43,7 +43,7 @@ export function Sign({ op }: { op: Change["op"] }) {
 }
 
 export const LeaveOutButton = ({ what, onClick }: { what: string; onClick: () => void }) => (
-    <Button small className="leave-out" aria-label={`Leave out ${what}`} onClick={onClick}>
+    <Button small className="leave-out" title="Leave out" aria-label={`Leave out ${what}`} onClick={onClick}>
         <CircleMinus /> Leave out
     </Button>
 );
@@ -64,12 +64,12 @@ const End = ({ of }: { of: Caption }) => (
 /** The properties that a caption stands for. Any other one is listed, so that its name is seen. */
 const NAMING = ["name", "title", "label", "id"];
 
-/** Whether long values start uncut, as those of checks and stored queries do. */
-const Uncut = createContext(false);
+/** The characters after which a value is cut until a click. */
+export const Cut = createContext(SHOWN);
 
-function Value({ kind, text }: { kind: ChangedField["kind"]; text: string }) {
-    const [isWhole, setWhole] = useState(use(Uncut));
-    const first = beginning(text, SHOWN, kind === "text" ? LINES : Infinity);
+export function Value({ kind, text }: { kind: ChangedField["kind"]; text: string }) {
+    const [isWhole, setWhole] = useState(use(Cut) === Infinity);
+    const first = beginning(text, use(Cut), kind === "text" ? LINES : Infinity);
     const isCut = !isWhole && first !== text;
     const shown = isCut ? `${first}… ` : text;
     return (
@@ -110,9 +110,10 @@ function Vector({ change, field, whole }: { change: Change; field: ChangedField;
     );
 }
 
-function Field({ change, field, options }: { change: Change; field: ChangedField; options: RowOptions }) {
+export function Field({ change, field, options }: { change: Change; field: ChangedField; options: RowOptions }) {
     const { name, kind, before, after, words } = field;
     const { graph, from, schema, mayWrite, onCommitted } = options;
+    const cut = use(Cut);
     if (kind === "vector") {
         return <Vector change={change} field={field} whole={options.whole} />;
     }
@@ -125,7 +126,7 @@ function Field({ change, field, options }: { change: Change; field: ChangedField
         (Object.hasOwn(change.data!, name) || Object.hasOwn(change.before!, name)) &&
         (!schema.open || isTypable(change.data?.[name] ?? null));
     const now = <Value kind={after === undefined ? "value" : kind} text={after ?? "null"} />;
-    const isShort = !words && (after?.length ?? 0) <= SHOWN && !hasLines(after ?? "");
+    const isShort = !words && (after?.length ?? 0) <= Math.min(cut, SHOWN) && !hasLines(after ?? "");
     return (
         <>
             {words?.map(({ op, text }, index) => {
@@ -151,6 +152,54 @@ function Field({ change, field, options }: { change: Change; field: ChangedField
     );
 }
 
+/** Checks and stored queries are never cut. */
+export const isQuery = (change: Change): boolean => change.type === "_Query";
+
+/** The node of a row, or the ends of its relationship. */
+export function Subject({ change, options: { graph, from, schema, draw } }: { change: Change; options: RowOptions }) {
+    const [first, second] = change.view!.nodes as [Caption, Caption?];
+    if (!second) {
+        const at = change.op === "delete" ? "main" : from;
+        return (
+            <Link data-row to={{ view: "node", graph, type: change.type!, key: keyText(change.key ?? null), at }}>
+                <TypeName hue={hue(schema, change.type!)}>
+                    <span>
+                        <Name of={first} />
+                    </span>
+                </TypeName>
+            </Link>
+        );
+    }
+    const ends = (
+        <>
+            <End of={first} /> <ArrowRight aria-label="to" /> <End of={second} />
+        </>
+    );
+    return draw ? (
+        <button type="button" data-row title="Draw this relationship" onClick={() => draw(change)}>
+            {ends}
+        </button>
+    ) : (
+        <span>{ends}</span>
+    );
+}
+
+/** `G` draws a row, and `X` leaves it out, or the group with this id. */
+export const rowKeys =
+    (change: Change, { draw, leaveOut }: RowOptions, id = change.view!.id) =>
+    (event: KeyboardEvent) => {
+        const act = {
+            g: draw && (() => draw(change)),
+            x: leaveOut && (() => leaveOut(id, change.view!.subject)),
+        };
+        const pressed = event.key === "g" || event.key === "x" ? act[event.key] : undefined;
+        if (pressed && isSingleKey(event.nativeEvent)) {
+            event.stopPropagation();
+            event.preventDefault();
+            pressed();
+        }
+    };
+
 /**
  * @param group that begins with this row, and is left out with it
  */
@@ -163,7 +212,7 @@ export function ChangeRow({
     options: RowOptions;
     group?: { id: string; title: string } | undefined;
 }) {
-    const { graph, from, schema, leaveOut, draw } = options;
+    const { leaveOut } = options;
     const { id, label, nodes, fields, subject } = change.view!;
     const [first, second] = [nodes[0]!, nodes[1]];
     const isUpdate = change.op === "update";
@@ -183,56 +232,19 @@ export function ChangeRow({
                     <div key={`${field.kind} ${field.name}`} className={isMinor(field) ? "minor" : undefined}>
                         <dt>{field.kind === "row" ? <i>{field.name}</i> : <bdi>{field.name}</bdi>}</dt>
                         <dd>
-                            <Uncut value={change.type === "_Query"}>
+                            <Cut value={isQuery(change) ? Infinity : SHOWN}>
                                 <Field change={change} field={field} options={options} />
-                            </Uncut>
+                            </Cut>
                         </dd>
                     </div>
                 ))}
             </dl>
         );
-    const ends = second && (
-        <>
-            <End of={first} /> <ArrowRight aria-label="to" /> <End of={second} />
-        </>
-    );
-    const at = change.op === "delete" ? "main" : from;
     return (
-        <div
-            className="change-row"
-            onKeyDown={(event) => {
-                const act = {
-                    g: draw && (() => draw(change)),
-                    x: leaveOut && (() => leaveOut(group?.id ?? id, subject)),
-                };
-                const pressed = event.key === "g" || event.key === "x" ? act[event.key] : undefined;
-                if (pressed && isSingleKey(event.nativeEvent)) {
-                    event.stopPropagation();
-                    event.preventDefault();
-                    pressed();
-                }
-            }}
-        >
+        <div className="change-row" onKeyDown={rowKeys(change, options, group?.id)}>
             <Sign op={change.op} />
             <div className="change-head">
-                {!ends ? (
-                    <Link
-                        data-row
-                        to={{ view: "node", graph, type: change.type!, key: keyText(change.key ?? null), at }}
-                    >
-                        <TypeName hue={hue(schema, change.type!)}>
-                            <span>
-                                <Name of={first} />
-                            </span>
-                        </TypeName>
-                    </Link>
-                ) : draw ? (
-                    <button type="button" data-row title="Draw this relationship" onClick={() => draw(change)}>
-                        {ends}
-                    </button>
-                ) : (
-                    <span>{ends}</span>
-                )}
+                <Subject change={change} options={options} />
                 <span className="muted">
                     <bdi>{label}</bdi> {group?.title}
                 </span>

@@ -104,7 +104,7 @@ function useChangeCount(seen: Seen, { standing }: Review, effect: ReviewEffect):
     const { data, hasNextPage, isPlaceholderData } = useGroups(seen, "", standing);
     const groups = data?.pages.flatMap((page) => page.groups) ?? [];
     return hasEntries(groups) && (isPlaceholderData || !hasNextPage)
-        ? groups.reduce((sum, { entry, rows }) => sum + (entry ? 1 : rows), 0)
+        ? groups.reduce((sum, { entry, recreated, rows }) => sum + (entry ? 1 : recreated ? 0 : rows), 0)
         : changedRows(effect.counts);
 }
 
@@ -215,6 +215,7 @@ function OpenReview({
                             counts={pages[0]!.summary}
                             implied={impliedBy(groups)}
                             changes={samples}
+                            {...(groups[0]?.recreated && { empty: "The merge changes no values." })}
                             list={(options) => (
                                 <Groups
                                     groups={groups}

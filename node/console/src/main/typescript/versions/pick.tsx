@@ -110,12 +110,16 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
                 <Loaded of={preview} lines={3}>
                     {(found) => {
                         const changed = changedRows(found.counts);
-                        const isEmpty = changed === 0 && found.inConflict === 0 && found.schema.length === 0;
+                        const isEmpty =
+                            changed + found.recreated === 0 && found.inConflict === 0 && found.schema.length === 0;
                         return (
                             <>
                                 {found.schema.map((step) => (
                                     <p key={step}>Schema: {step}</p>
                                 ))}
+                                {found.recreated > 0 && (
+                                    <p>{plural(found.recreated, "row")} deleted and created again with equal values</p>
+                                )}
                                 {schema && (
                                     <ChangeSection
                                         graph={graph}

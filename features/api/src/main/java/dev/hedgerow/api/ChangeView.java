@@ -3,6 +3,7 @@ package dev.hedgerow.api;
 import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.api.schema.SchemaName;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,6 +37,15 @@ public record ChangeView(
             case "delete" -> "-";
             default -> "~";
         };
+    }
+
+    /** The one line about the rows that a merge replaces with equal ones. */
+    public static String recreated(long rows) {
+        return String.format(
+                Locale.ROOT,
+                "%,d %s deleted and created again with equal values",
+                rows,
+                rows == 1 ? "row" : "rows");
     }
 
     /**
@@ -75,6 +85,8 @@ public record ChangeView(
      *
      * @param rows the number of all its rows
      * @param many whether it has the same change of many rows
+     * @param recreated whether its rows were deleted and created again with the same element id and
+     *     equal values. This group comes first, has no samples, and is not in the summary.
      * @param title what it does; absent for one row
      * @param samples its first rows, whose {@code before} and {@code data} lack the vectors
      * @param values a line each about the rows that are no samples: the distinct values of each
@@ -88,6 +100,7 @@ public record ChangeView(
             @Constraint(oneOf = {"insert", "update", "delete"}) String op,
             long rows,
             boolean many,
+            boolean recreated,
             Optional<String> title,
             List<History.Change> samples,
             List<String> values,

@@ -209,6 +209,9 @@ public final class History {
      * The preview of a merge. With violations, the merge would be refused.
      *
      * @param counts the numbers of inserted, changed and deleted rows by type
+     * @param recreated the number of nodes and relationships that were deleted and created again
+     *     with the same element id and equal values. They are merged too, but are neither in {@code
+     *     counts} nor in {@code changes}.
      * @param schema what changes in the schema
      * @param conflicts ordered by id
      * @param inConflict the number of all conflicts
@@ -223,6 +226,7 @@ public final class History {
             String fromCommit,
             String intoCommit,
             Map<String, Counts> counts,
+            long recreated,
             List<Change> changes,
             List<String> schema,
             List<Conflict> conflicts,

@@ -89,6 +89,9 @@ public record Review(
      * @param decisions a digest of the changes and the stored decisions; send it as {@code
      *     ifDecisions}
      * @param counts the numbers of rows that queries read differently afterwards, by type
+     * @param recreated the number of nodes and relationships that were deleted and created again
+     *     with the same element id and equal values. They are merged too, but are not in {@code
+     *     counts}.
      * @param openConflicts the number of conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
      * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
@@ -111,6 +114,7 @@ public record Review(
             String intoCommit,
             String decisions,
             Map<String, Counts> counts,
+            long recreated,
             long openConflicts,
             List<Violation> violations,
             List<String> failedChecks,

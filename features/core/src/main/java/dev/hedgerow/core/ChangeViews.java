@@ -41,7 +41,7 @@ public final class ChangeViews {
         if (row.before().isPresent() && row.after().isPresent()) {
             addOfRow("labels", row, ChangedRow.State::label, fields);
             addOfRow("identity", row, state -> ValueTexts.of(state.unique()), fields);
-            if (row.isReplaced()) {
+            if (row.change().isReplaced()) {
                 fields.add(
                         new Field(
                                 "entity",

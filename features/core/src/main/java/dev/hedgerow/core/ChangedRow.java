@@ -123,30 +123,6 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                                 }));
     }
 
-    /** Whether an open graph's entity was deleted, and another one has got its id. */
-    boolean isReplaced() {
-        return change.kind() == Change.Kind.UPDATED
-                && switch (change) {
-                    case Change.OfNode node ->
-                            differ(
-                                    node.before().flatMap(RowViews::open),
-                                    node.after().flatMap(RowViews::open));
-                    case Change.OfEdge edge ->
-                            differ(
-                                    edge.before().flatMap(RowViews::open),
-                                    edge.after().flatMap(RowViews::open));
-                };
-    }
-
-    private static boolean differ(Optional<OpenRow> one, Optional<OpenRow> other) {
-        return Stream.concat(one.stream(), other.stream())
-                        .map(row -> OpenRow.incarnation(row.identity()))
-                        .filter(each -> !each.isEmpty())
-                        .distinct()
-                        .count()
-                > 1;
-    }
-
     /**
      * Whether an update makes the row another one for whoever finds it by a key or a unique value:
      * such a value changes, or the row was deleted and created again.
@@ -161,7 +137,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                         : type.shape().uniques().stream()
                                 .flatMap(each -> each.properties().stream())
                                 .map(number -> type.shape().property(number).name());
-        return isReplaced()
+        return change.isReplaced()
                 || differing().isEmpty()
                 || !last().unique().containsAll(old.unique())
                 || Stream.concat(old.unique().stream(), unique)
@@ -278,7 +254,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
             return List.of();
         }
         var effects = new ArrayList<String>();
-        if (isReplaced()) {
+        if (change.isReplaced()) {
             effects.add("deleted and created again");
         }
         if (!before.map(State::labels).equals(after.map(State::labels))) {

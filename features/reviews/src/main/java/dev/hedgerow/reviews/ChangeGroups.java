@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.RowViews;
@@ -41,6 +42,9 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
     private static final int SAMPLES = 3;
     private static final List<Kind> ORDER = List.of(Kind.DELETED, Kind.INSERTED, Kind.UPDATED);
 
+    /** The id of the group of all {@linkplain Change#isRecreated recreated} rows. */
+    static final String RECREATED = ChangedRow.id("recreated");
+
     /**
      * @param id the same in every state of the review
      * @param size the number of its rows
@@ -81,6 +85,22 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     List.of(),
                     Optional.of(entry));
         }
+
+        /** The one line about recreated rows, if there are any. */
+        static Stream<Group> recreated(long size, List<Row> rows) {
+            var group =
+                    new Group(
+                            RECREATED,
+                            Kind.UPDATED,
+                            size,
+                            true,
+                            Optional.of(ChangeView.recreated(size)),
+                            rows,
+                            0,
+                            List.of(),
+                            Optional.empty());
+            return size == 0 ? Stream.empty() : Stream.of(group);
+        }
     }
 
     private record Signature(Kind kind, boolean isEdge, String label, String effect) {
@@ -92,7 +112,8 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
     }
 
     /**
-     * The groups of the rows that the interpretation does not name, and then its entries.
+     * The groups of the rows that the interpretation does not name, and then its entries. The
+     * recreated rows come first, so that the first page of a review has their line.
      *
      * @param hasRoom is asked for the bytes of each group
      * @return empty if there was no room
@@ -113,9 +134,15 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                                                 .map(key -> Objects.requireNonNull(byKey.get(key)))
                                                 .toList()))
                         .toList();
-        return of(rows.stream().filter(row -> !interpreted.contains(row.key())).toList(), hasRoom)
+        List<Row> plain = rows.stream().filter(row -> !interpreted.contains(row.key())).toList();
+        List<Row> recreated = plain.stream().filter(Row::isRecreated).toList();
+        return of(plain.stream().filter(row -> !row.isRecreated()).toList(), hasRoom)
                 .filter(_ -> entries.stream().allMatch(entry -> hasRoom.test(entry.bytes())))
-                .map(others -> Stream.concat(others.stream(), entries.stream()).toList());
+                .map(others ->
+                        Stream.concat(
+                                        Group.recreated(recreated.size(), recreated),
+                                        Stream.concat(others.stream(), entries.stream()))
+                                .toList());
     }
 
     private Optional<List<Group>> of(List<Row> rows, LongPredicate hasRoom) {
@@ -284,6 +311,9 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
 
         @Override
         public void visit(Key position, Change change, long bytes) {
+            if (change.isRecreated()) {
+                return;
+            }
             ChangedRow row = ChangedRow.of(change);
             String id = change.kind() + change.key().type();
             boolean isSample =
@@ -311,9 +341,10 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
 
         /**
          * @param summary the changes by type
+         * @param recreated the number of the rows that the summary lacks
          */
-        List<Group> groups(Map<String, dev.hedgerow.api.Counts> summary) {
-            var groups = new ArrayList<Group>();
+        List<Group> groups(Map<String, dev.hedgerow.api.Counts> summary, long recreated) {
+            var groups = new ArrayList<>(Group.recreated(recreated, List.of()).toList());
             for (Kind kind : ORDER) {
                 summary.forEach((type, counts) -> {
                     long size =

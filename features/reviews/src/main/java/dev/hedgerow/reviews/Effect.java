@@ -12,6 +12,7 @@ import java.util.Map;
  *
  * @param from the head of the merged branch
  * @param into the head of the target branch
+ * @param recreated the part of the counts that was deleted and created again with equal values
  * @param conflicts without a decision that applies
  * @param violations why the merge would be refused otherwise
  * @param checks of the target branch, on the result
@@ -26,6 +27,7 @@ record Effect(
         CommitTimestamp from,
         CommitTimestamp into,
         Counts counts,
+        Counts recreated,
         long conflicts,
         List<Violation> violations,
         Checks.Result checks,
@@ -51,6 +53,7 @@ record Effect(
                 from,
                 into,
                 counts,
+                recreated,
                 conflicts,
                 violations,
                 result,

@@ -165,7 +165,8 @@ final class MergeResource {
                 into,
                 preview.from().toString(),
                 preview.into().toString(),
-                GraphViews.counts(preview.counts()),
+                GraphViews.counts(preview.changed()),
+                preview.recreated().total(),
                 core.rows()
                         .captioned(
                                 principal,

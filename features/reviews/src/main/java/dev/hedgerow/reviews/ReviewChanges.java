@@ -250,15 +250,9 @@ final class ReviewChanges {
                 (opened, merge) -> {
                     ReviewIndex index = opened.index();
                     if (index.rows().isEmpty()) {
-                        var page =
-                                new MergePreview.Page(
-                                        request.group()
-                                                .map(id -> ofGroup(index, id, selection))
-                                                .orElse(selection),
-                                        0,
-                                        Optional.empty());
+                        var page = listing(index, request.group(), selection);
                         MergePreview preview =
-                                graph.previewMerge(merge, page.visible(), opened.target().commit());
+                                graph.previewMerge(merge, page, opened.target().commit());
                         return diff(
                                 graph,
                                 preview,
@@ -276,6 +270,7 @@ final class ReviewChanges {
                                     request.group()
                                             .map(id -> index.select(List.of(id)))
                                             .orElse(index.rows().get()),
+                                    request.group().isPresent(),
                                     selection);
                     return page(graph, opened, rest, selection.limit());
                 });
@@ -312,7 +307,10 @@ final class ReviewChanges {
     }
 
     private static Iterator<Row> selected(
-            ReviewIndex index, List<Row> rows, Difference.Selection selection) {
+            ReviewIndex index,
+            List<Row> rows,
+            boolean withRecreated,
+            Difference.Selection selection) {
         int first =
                 selection
                         .position()
@@ -342,6 +340,7 @@ final class ReviewChanges {
                                         ? List.of(name)
                                         : schema.edges(name).stream().map(EdgeType::name).toList());
         return rows.subList(first, rows.size()).stream()
+                .filter(row -> withRecreated || !row.isRecreated())
                 .filter(row ->
                         selection.kind().orElse(row.kind()) == row.kind()
                                 && types.filter(names -> !names.contains(row.key().type()))
@@ -358,7 +357,7 @@ final class ReviewChanges {
                 graph.entry().name(),
                 preview.into().toString(),
                 preview.from().toString(),
-                GraphViews.counts(preview.counts()),
+                GraphViews.counts(preview.changed()),
                 true,
                 changes,
                 next.isPresent(),
@@ -453,6 +452,7 @@ final class ReviewChanges {
                 RowViews.op(group.kind()),
                 group.size(),
                 false,
+                false,
                 Optional.empty(),
                 List.of(),
                 List.of(),
@@ -489,6 +489,7 @@ final class ReviewChanges {
                 op,
                 group.size(),
                 group.isMany(),
+                group.id().equals(ChangeGroups.RECREATED),
                 group.title(),
                 shown,
                 group.values(),
@@ -522,6 +523,16 @@ final class ReviewChanges {
                 change.data().map(small),
                 change.entity(),
                 change.view());
+    }
+
+    /** What a preview must list for a page of a review that has no index of rows. */
+    private static MergePreview.Page listing(
+            ReviewIndex index, Optional<String> group, Difference.Selection page) {
+        if (group.equals(Optional.of(ChangeGroups.RECREATED))) {
+            return new MergePreview.Page(page, 0, Optional.empty()).recreated();
+        }
+        Difference.Selection rows = group.map(id -> ofGroup(index, id, page)).orElse(page);
+        return new MergePreview.Page(rows, 0, Optional.empty()).visible();
     }
 
     private static Difference.Selection ofGroup(

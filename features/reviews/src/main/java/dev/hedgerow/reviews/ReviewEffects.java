@@ -303,6 +303,7 @@ final class ReviewEffects {
                 preview.from(),
                 preview.into(),
                 preview.counts(),
+                preview.recreated(),
                 preview.inConflict(),
                 preview.violations(),
                 Checks.Result.PASSED,
@@ -321,6 +322,7 @@ final class ReviewEffects {
         return new Effect(
                 from,
                 into,
+                Counts.NONE,
                 Counts.NONE,
                 0,
                 List.of(new Violation(place, String.valueOf(reason.getMessage()))),

@@ -55,6 +55,7 @@ record ReviewIndex(
 
     /**
      * @param effect of an update
+     * @param isRecreated see {@link Change#isRecreated}
      * @param bytes of its values
      * @param kept if it was merged from both branches, or converted
      */
@@ -66,6 +67,7 @@ record ReviewIndex(
             Change.Kind kind,
             String label,
             String effect,
+            boolean isRecreated,
             long bytes,
             @Nullable Change kept) {
         static Row of(Key position, ChangedRow row, long bytes, @Nullable Change kept) {
@@ -90,6 +92,7 @@ record ReviewIndex(
                     change.kind(),
                     shared.apply(row.label()),
                     shared.apply(change.kind() == Change.Kind.UPDATED ? row.effect() : ""),
+                    change.isRecreated(),
                     bytes,
                     kept);
         }
@@ -186,7 +189,10 @@ record ReviewIndex(
             ChangeInterpreter.Interpretation meaning) {
         List<Row> rows = List.copyOf(collector.rows.values());
         var tally = new dev.hedgerow.graph.Counts.Tally();
-        rows.forEach(row -> tally.add(row.label(), row.kind()));
+        Set<EntityKey> interpreted = meaning.rows();
+        rows.stream()
+                .filter(row -> !row.isRecreated() || interpreted.contains(row.key()))
+                .forEach(row -> tally.add(row.label(), row.kind()));
         var summary = new TreeMap<String, Counts>();
         tally.counts()
                 .byType()
@@ -238,8 +244,8 @@ record ReviewIndex(
                 graph.previewMerge(merge, MergePreview.Page.visiting(types), target.commit());
         // without all captions, none is known to be distinct
         var _ = captions.complete(List.of(target, source)).distinguish((_, _, _) -> false);
-        Map<String, Counts> summary = GraphViews.counts(preview.counts());
-        List<ChangeGroups.Group> groups = types.groups(summary);
+        Map<String, Counts> summary = GraphViews.counts(preview.changed());
+        List<ChangeGroups.Group> groups = types.groups(summary, preview.recreated().total());
         long bytes =
                 ROW_BYTES
                         + groups.stream().mapToLong(ChangeGroups.Group::bytes).sum()

@@ -5,11 +5,13 @@ import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One changed node or edge of a commit. */
@@ -31,6 +33,47 @@ public sealed interface Change {
         return switch (this) {
             case OfNode node -> node.after().map(Node::values);
             case OfEdge edge -> edge.after().map(Edge::values);
+        };
+    }
+
+    /** Whether an open graph's entity was deleted, and another one has got its id. */
+    default boolean isReplaced() {
+        return kind() == Kind.UPDATED
+                && openRows().stream()
+                                .map(row -> OpenRow.incarnation(row.identity()))
+                                .filter(each -> !each.isEmpty())
+                                .distinct()
+                                .count()
+                        > 1;
+    }
+
+    /** Whether the entity {@link #isReplaced} by one that differs only in its incarnation. */
+    default boolean isRecreated() {
+        if (!isReplaced()) {
+            return false;
+        }
+        List<OpenRow> rows = openRows();
+        OpenRow old = rows.getFirst();
+        OpenRow now = rows.getLast();
+        return old.labels().equals(now.labels())
+                && old.properties().equals(now.properties())
+                && OpenRow.incarnated(old.identity(), "")
+                        .equals(OpenRow.incarnated(now.identity(), ""));
+    }
+
+    /** The states before and after the change, as far as they are rows of an open graph. */
+    private List<OpenRow> openRows() {
+        return switch (this) {
+            case OfNode node ->
+                    Stream.concat(node.before().stream(), node.after().stream())
+                            .filter(each -> OpenRow.isOpen(each.type()))
+                            .map(each -> OpenRow.of(each.values()))
+                            .toList();
+            case OfEdge edge ->
+                    Stream.concat(edge.before().stream(), edge.after().stream())
+                            .filter(each -> OpenRow.isOpen(each.type()))
+                            .map(each -> OpenRow.of(each.values()))
+                            .toList();
         };
     }
 

@@ -65,6 +65,23 @@ public record Counts(Map<String, OfType> byType) {
         return new Counts(sums);
     }
 
+    /** These counts without some of their rows. Types without any other row are dropped. */
+    public Counts minus(Counts part) {
+        var rest = new TreeMap<String, OfType>();
+        byType.forEach((type, all) -> {
+            OfType less = part.of(type);
+            if (all.total() > less.total()) {
+                rest.put(
+                        type,
+                        new OfType(
+                                all.inserted - less.inserted,
+                                all.updated - less.updated,
+                                all.deleted - less.deleted));
+            }
+        });
+        return new Counts(rest);
+    }
+
     /** A mutable counter for {@link Counts}. */
     public static final class Tally {
         private final Map<String, OfType> byType = new TreeMap<>();

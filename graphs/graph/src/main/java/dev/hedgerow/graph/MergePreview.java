@@ -21,7 +21,9 @@ import java.util.function.Predicate;
  * @param describedSteps how that differs from the target's current schema, by the numbers of types
  *     and properties
  * @param counts the changes without a conflict
- * @param changes a page of these changes
+ * @param recreated those of the {@linkplain Page#isVisible visible} changes that are {@linkplain
+ *     Change#isRecreated recreated} entities
+ * @param changes a page of the other changes, or {@linkplain Page#recreated of these}
  * @param next the position of the next page of changes; empty on the last page
  * @param conflicts a page of the conflicts without a resolution, ordered by id
  * @param inConflict the number of these conflicts
@@ -36,6 +38,7 @@ public record MergePreview(
         Schema schema,
         List<DescribedStep> describedSteps,
         Counts counts,
+        Counts recreated,
         List<Change> changes,
         Optional<String> next,
         List<MergeConflict> conflicts,
@@ -52,12 +55,18 @@ public record MergePreview(
                 schema,
                 describedSteps,
                 counts,
+                recreated,
                 changes.stream().filter(isListed).toList(),
                 next,
                 conflicts,
                 inConflict,
                 violations,
                 digest);
+    }
+
+    /** The counts without the recreated entities. */
+    public Counts changed() {
+        return counts.minus(recreated);
     }
 
     public List<SchemaStep> schemaSteps() {
@@ -90,6 +99,7 @@ public record MergePreview(
      *     merge writes, under the schema after it.
      * @param naming what identifies a node for a reader. The digest covers it for the updated
      *     nodes, and for the ends of changed relationships in the target branch.
+     * @param listsRecreated whether it lists the recreated entities instead of the other changes
      */
     public record Page(
             Difference.Selection changes,
@@ -97,10 +107,11 @@ public record MergePreview(
             Optional<String> after,
             Optional<Visitor> visitor,
             boolean isVisible,
-            Optional<Function<Node, String>> naming) {
+            Optional<Function<Node, String>> naming,
+            boolean listsRecreated) {
         /** A page of the stored changes. */
         public Page(Difference.Selection changes, int conflicts, Optional<String> after) {
-            this(changes, conflicts, after, Optional.empty(), false, Optional.empty());
+            this(changes, conflicts, after, Optional.empty(), false, Optional.empty(), false);
         }
 
         /**
@@ -113,17 +124,30 @@ public record MergePreview(
                     Optional.empty(),
                     Optional.of(visitor),
                     true,
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
         }
 
         /** The same page of the visible changes. */
         public Page visible() {
-            return new Page(changes, conflicts, after, visitor, true, naming);
+            return new Page(changes, conflicts, after, visitor, true, naming, listsRecreated);
+        }
+
+        /** The same page of the {@linkplain Change#isRecreated recreated} entities. */
+        public Page recreated() {
+            return new Page(changes, conflicts, after, visitor, true, naming, true);
         }
 
         /** The same page with a digest that also covers the names of nodes. */
         public Page naming(Function<Node, String> name) {
-            return new Page(changes, conflicts, after, visitor, isVisible, Optional.of(name));
+            return new Page(
+                    changes,
+                    conflicts,
+                    after,
+                    visitor,
+                    isVisible,
+                    Optional.of(name),
+                    listsRecreated);
         }
 
         /** The first changes and conflicts. */
@@ -143,6 +167,6 @@ public record MergePreview(
 
     /** Whether there are more changes or conflicts than listed. */
     public boolean isTruncated() {
-        return counts.total() > changes.size() || inConflict > conflicts.size();
+        return changed().total() > changes.size() || inConflict > conflicts.size();
     }
 }

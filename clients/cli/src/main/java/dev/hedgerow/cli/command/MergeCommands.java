@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
@@ -234,6 +235,9 @@ public final class MergeCommands {
     }
 
     private void changes(History.MergePreview preview) {
+        if (preview.recreated() > 0) {
+            session.print("  " + ChangeView.recreated(preview.recreated()));
+        }
         List<History.Change> shown = preview.changes().stream().limit(SHOWN_CHANGES).toList();
         long changes = preview.counts().values().stream().mapToLong(Counts::all).sum();
         if (preview.changes().size() > SHOWN_CHANGES) {

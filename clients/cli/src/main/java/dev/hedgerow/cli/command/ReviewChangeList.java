@@ -233,6 +233,7 @@ record ReviewChangeList(Session session, String graph, String review) {
                 effect.fromCommit(),
                 effect.intoCommit(),
                 summary(groups),
+                effect.recreated(),
                 List.of(),
                 effect.schema().stream().map(Review.SchemaChange::change).toList(),
                 open(effect, conflicts).filter(each -> !rivals.contains(each)).toList(),

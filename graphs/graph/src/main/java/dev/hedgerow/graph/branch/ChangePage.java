@@ -57,12 +57,17 @@ public final class ChangePage {
         visitor = listing.visitor();
     }
 
-    /** Adds a change if it belongs to the page. */
-    public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> change) {
+    /** Passes a change only to the visitor. */
+    public void visit(Ref ref, Supplier<Change> change) {
         if (visitor.isPresent()) {
             Change visited = change.get();
             visitor.get().visit(position(ref), visited, Sizes.of(visited));
         }
+    }
+
+    /** Adds a change if it belongs to the page. */
+    public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> change) {
+        visit(ref, change);
         if (selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isPresent()
                 || selection.kind().filter(wanted -> wanted != kind).isPresent()) {
             return;

@@ -63,11 +63,13 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private static final byte[] NOTHING = {};
 
     private final boolean isVisible;
+    private final boolean listsRecreated;
     private final BranchOverlay ours;
     private final RowMapper before;
     private final RowMapper after;
     private final ChangePage page;
     private final Counts.Tally tally = new Counts.Tally();
+    private final Counts.Tally recreated = new Counts.Tally();
 
     /** By number, the types of the target branch whose stored rows read differently afterwards. */
     private final Map<Integer, EntityType> redefined = new TreeMap<>();
@@ -84,6 +86,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     PreviewedChanges(GraphContext context, MergeSides sides, MergePreview.Page listing) {
         MergeSchemas schemas = sides.schemas();
         isVisible = listing.isVisible();
+        listsRecreated = listing.listsRecreated();
         ours = sides.ours();
         before = context.rows(schemas.target().version());
         after = schemas.rows();
@@ -159,6 +162,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 after.schema(),
                 steps,
                 tally.counts(),
+                recreated.counts(),
                 page.changes(),
                 page.next(),
                 conflicts.conflicts(),
@@ -232,7 +236,15 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         }
         Change change = Change.between(before.entity(ref, old), after.entity(ref, now));
         tally.add(change.key().type(), change.kind());
-        page.add(ref, change.kind(), (now == null ? before : after).schema(), () -> change);
+        boolean isRecreated = change.isRecreated();
+        if (isRecreated) {
+            recreated.add(change.key().type(), change.kind());
+        }
+        if (isRecreated == listsRecreated) {
+            page.add(ref, change.kind(), (now == null ? before : after).schema(), () -> change);
+        } else {
+            page.visit(ref, () -> change);
+        }
         if (!change.key().type().equals(OpenRow.RETIRED)) {
             Tuple row =
                     Tuple.of(

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.BranchEndpoints;
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.GraphEndpoints;
 import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
@@ -305,12 +306,20 @@ final class ReadTools {
                 .contains(String.valueOf(((Map<?, ?>) conflict).get("kind")));
     }
 
+    /** The rows that the preview of a merge counts apart. */
+    static long recreated(Map<String, Object> preview) {
+        return preview.get("recreated") instanceof Number rows ? rows.longValue() : 0;
+    }
+
     /** Adds the changes that fit. */
     static Map<String, Object> changes(Map<String, Object> response, Map<String, Object> content) {
         List<?> changes = brief(response);
         List<Object> shown = AnswerSize.fitting(changes);
         boolean truncated =
                 Boolean.TRUE.equals(response.get("truncated")) || shown.size() < changes.size();
+        if (recreated(response) > 0) {
+            content.put("recreated", ChangeView.recreated(recreated(response)));
+        }
         content.put("changes", shown);
         content.put("truncated", truncated);
         if (truncated) {

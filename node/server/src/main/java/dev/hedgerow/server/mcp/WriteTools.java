@@ -295,6 +295,7 @@ final class WriteTools {
         boolean isEmpty =
                 preview.get("counts") instanceof Map<?, ?> counts
                         && counts.isEmpty()
+                        && ReadTools.recreated(preview) == 0
                         && ReadTools.list(preview, "schema").isEmpty()
                         && ReadTools.list(preview, CONFLICTS).isEmpty();
         if (isEmpty) {

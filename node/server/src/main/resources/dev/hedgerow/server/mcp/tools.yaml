@@ -19,6 +19,7 @@ types:
     type: object
     description: "By type: how many rows were or would be inserted, updated and deleted"
     additionalProperties: {type: object}
+  recreated: {type: string, description: "Rows that are merged, but not counted or listed"}
   changes:
     type: array
     description: "The changed rows: op, the type and key (edges: from and to), and its subject and details as text. Long values are cut: read them with query."
@@ -251,6 +252,7 @@ tools:
       graph: {type: string}
       commit: {type: string, optional: true}
       counts: {is: counts}
+      recreated: {is: recreated, optional: true}
       changes: {is: changes, optional: true}
       conflicts: {type: array, optional: true, items: {type: object}}
       violations: {type: array, optional: true, items: {type: object}}
@@ -286,6 +288,7 @@ tools:
       from: {type: string}
       into: {type: string}
       counts: {is: counts}
+      recreated: {is: recreated, optional: true}
       changes: {is: changes}
       conflicts: {type: array, items: {type: object}, description: "Rows or properties that both branches changed"}
       violations: {type: array, items: {type: object}, description: "Rules of the schema that the result would break"}

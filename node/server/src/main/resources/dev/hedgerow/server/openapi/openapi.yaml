@@ -2608,12 +2608,13 @@ components:
     ChangeGroup:
       description: "A created or deleted node with its relationships, the same change of many rows, or any other row alone."
       type: object
-      required: [id, op, rows, many, samples, values, text]
+      required: [id, op, rows, many, recreated, samples, values, text]
       properties:
         id: {type: string}
         op: {type: string, enum: [insert, update, delete]}
         rows: {type: integer, description: "The number of all its rows"}
         many: {type: boolean, description: "Whether it has the same change of many rows"}
+        recreated: {type: boolean, description: "Whether its rows were deleted and created again with the same element id and equal values. This group comes first, has no samples, and is not in the summary."}
         title: {type: string, description: "What it does; absent for one row"}
         samples: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Its first rows, whose `before` and `data` lack the vectors"}
         values: {type: array, items: {type: string}, description: "A line each about the rows that are no samples: the distinct values of each property, or how many are unread"}
@@ -3640,7 +3641,7 @@ components:
     MergePreview:
       description: "The preview of a merge. With violations, the merge would be refused."
       type: object
-      required: [graph, from, into, fromCommit, intoCommit, counts, changes, schema, conflicts, inConflict, violations, truncated]
+      required: [graph, from, into, fromCommit, intoCommit, counts, recreated, changes, schema, conflicts, inConflict, violations, truncated]
       properties:
         graph: {type: string}
         from: {type: string}
@@ -3648,6 +3649,7 @@ components:
         fromCommit: {type: string}
         intoCommit: {type: string}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        recreated: {type: integer, description: "The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are neither in `counts` nor in `changes`."}
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}}
         schema: {type: array, items: {type: string}, description: "What changes in the schema"}
         conflicts: {type: array, items: {$ref: "#/components/schemas/Conflict"}, description: "Ordered by id"}
@@ -4393,12 +4395,13 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its decisions."
       type: object
-      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries, otherBranches, otherBranchCount]
+      required: [fromCommit, intoCommit, decisions, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries, otherBranches, otherBranchCount]
       properties:
         fromCommit: {type: string, description: "The newest merged commit of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
         decisions: {type: string, description: "A digest of the changes and the stored decisions; send it as `ifDecisions`"}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of rows that queries read differently afterwards, by type"}
+        recreated: {type: integer, description: "The number of nodes and relationships that were deleted and created again with the same element id and equal values. They are merged too, but are not in `counts`."}
         openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}
         failedChecks: {type: array, items: {type: string}, description: "Checks of `into` that have rows on the result, or cannot run on it"}

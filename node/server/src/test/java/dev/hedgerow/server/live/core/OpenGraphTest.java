@@ -157,7 +157,7 @@ final class OpenGraphTest {
             rows(server, "dev", "MATCH (p:P) DELETE p CREATE (:P {mail: 'a', at: 1})");
 
             assertThat(server.post(GRAPH + "/merge/preview", Map.of("from", "dev")).body())
-                    .contains("created again");
+                    .contains("\"recreated\":1");
 
             rows(server, "main", "MATCH (p:P) SET p.secret = 1");
             assertThat(server.post(GRAPH + "/merge/unify", Map.of("from", "dev")).body())

@@ -265,6 +265,108 @@ final class ReviewGroupsTest {
         assertThat(text(review)).contains("~ Entity \"c\" [");
     }
 
+    /** Writes a chain of five functions to main, and again to the branch agent/index. */
+    private void rebuild() {
+        String build =
+                """
+                UNWIND range(1, 4) AS i MERGE (a:F {k: 'f' + i}) MERGE (b:F {k: 'f' + (i + 1)})
+                MERGE (a)-[:CALLS {k: 'c' + i}]->(b) SET a.x = 1\
+                """;
+        create(true);
+        run("main", build);
+        post("/branches", Map.of("name", "agent/index"));
+        run("agent/index", "MATCH (n) DETACH DELETE n");
+        run("agent/index", build);
+    }
+
+    private void leaveOut(String review, String group) {
+        String id = get(review + "/groups").at(group + "/id").asString();
+        String seen = get(review).at("/effect/fromCommit").asString();
+        post(review + "/leave-out", Map.of("ids", List.of(id), "ifFrom", seen));
+    }
+
+    private Map<String, String> conditions(String review) {
+        JsonNode effect = get(review).get("effect");
+        return Map.of(
+                "ifFrom",
+                effect.get("fromCommit").asString(),
+                "ifDecisions",
+                effect.get("decisions").asString());
+    }
+
+    @Test
+    void recreatedRowsAreCountedApartUnlessAValueOrALabelDiffers() {
+        rebuild();
+        run("agent/index", "MATCH (a {k: 'f1'}), (b {k: 'f2'}) SET a.x = 1.0, b:G");
+        String review = open("agent/index");
+
+        JsonNode preview = post("/merge/preview", Map.of("from", "agent/index"));
+        for (JsonNode each : List.of(preview, get(review).get("effect"))) {
+            assertThat(each.get("recreated").asInt()).isEqualTo(7);
+            assertThat(each.get("counts"))
+                    .hasToString("{\"Node\":{\"inserted\":0,\"updated\":2,\"deleted\":0}}");
+        }
+        assertThat(preview.get("changes")).hasSize(2);
+        assertThat(preview.get("truncated").asBoolean()).isFalse();
+        assertThat(get(review + "/changes").get("changes")).hasSize(2);
+        assertThat(get(review + "/groups").get("summary").propertyNames())
+                .containsExactly("F", "F:G");
+        assertThat(text(review).lines())
+                .hasSize(3)
+                .startsWith("~ 7 rows deleted and created again with equal values");
+        assertThat(expanded(review).values()).extracting(List::size).containsExactly(7, 1, 1);
+    }
+
+    @Test
+    void recreatedRowsStayAfterALeaveOutOfOthersAndCanBeLeftOut() {
+        rebuild();
+        run("agent/index", "MATCH (a {k: 'f1'}) SET a.x = 2 CREATE (:F {k: 'new'})");
+        String review = open("agent/index");
+
+        leaveOut(review, "/groups/2");
+        assertThat(get(review).at("/effect/recreated").asInt()).isEqualTo(8);
+        Map<String, String> withRecreated = conditions(review);
+        leaveOut(review, "/groups/0");
+
+        assertThat(text(review)).isEqualTo("+ F \"new\"  as k");
+        assertThat(conditions(review).get("ifDecisions"))
+                .isNotEqualTo(withRecreated.get("ifDecisions"));
+        assertThat(post(review + "/merge", conditions(review)).get("counts"))
+                .hasToString("{\"Node\":{\"inserted\":1,\"updated\":0,\"deleted\":0}}");
+    }
+
+    @Test
+    void recreatedRowsAloneNeedAPersonAndStillConflict() {
+        rebuild();
+        ok(server.ask(server.token(), "PUT", graph + "/branches/main", Map.of("protected", true)));
+        post("/rules", Map.of("merges", Map.of("main", Map.of("rows", 100))));
+        String robin =
+                ok(server.post(
+                                "/v1/tokens",
+                                Map.of(
+                                        "name",
+                                        "indexer",
+                                        "right",
+                                        "write",
+                                        "branches",
+                                        "agent/index$")))
+                        .text("token");
+        var merge = Map.of("graph", graph.substring("/v1/graphs/".length()), "from", "agent/index");
+
+        assertThat(server.tool(robin, "preview_merge", merge).body())
+                .contains("9 rows deleted and created again with equal values");
+        assertThat(server.tool(robin, "merge", merge).body()).contains("notAutomatic");
+        JsonNode review = get("/reviews").at("/reviews/0");
+        assertThat(review.get("notAutomatic").asString()).contains("delet");
+
+        run("main", "MATCH (a {k: 'f1'}) SET a.y = 1");
+        assertThat(
+                        get("/reviews/" + review.get("id").asString())
+                                .at("/effect/openConflicts")
+                                .asInt())
+                .isPositive();
+    }
+
     @Test
     void nodeWithOnlyAUuidHasItsOwnAsItsCaption() {
         String id = "438cebbb-2c6e-4c1f-9d55-0e1f2a3b4c5d";
