@@ -131,6 +131,7 @@ final class ModulesTest {
                                     "imports",
                                     "graph",
                                     "cypher",
+                                    "query",
                                     "database",
                                     "api",
                                     "core",

@@ -35,7 +35,8 @@ final class PackagesTest {
                     "dev.hedgerow.sources.SourceStore",
                     "dev.hedgerow.testsupport.EmbeddingServer",
                     "dev.hedgerow.testsupport.Mutant",
-                    "dev.hedgerow.testsupport.TestStores");
+                    "dev.hedgerow.testsupport.TestStores",
+                    "dev.hedgerow.uploads.ImportProposal");
 
     /**
      * No module uses these, because they are programs, or provide a service to {@code
