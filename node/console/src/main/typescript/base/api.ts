@@ -1154,6 +1154,10 @@ export interface ImportChoices {
     decimalMark?: "POINT" | "COMMA";
     /** The number of files that the caller has sent. If the node has another number, as after a failover, the request fails with `not_found` */
     sent?: number;
+    /** For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The graph remembers it */
+    by?: Record<string, string>;
+    /** For files that describe a graph, the name under which the graph remembers their labels and types for a later sync; by default that of the first file or archive */
+    source?: string;
 }
 
 /** An import whose files were deleted. */
@@ -1318,6 +1322,8 @@ export interface LoadForm {
     rows?: string[];
     /** The names of files whose lines are batches of up to 4,096 rows: {@code {"type": "Item", "rows": 2, "columns": {"name": ["a", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key. */
     columns?: string[];
+    /** In an open graph, such as `Customer=mail`: the property that identifies the nodes of a label, or parallel relationships of a type. A label that is no word needs backticks. */
+    by?: string[];
     file: string[];
 }
 
@@ -1326,7 +1332,7 @@ export interface LoadImport {
     graph: string;
     create?: boolean;
     message?: string;
-    /** A branch that gets the rows directly. Its schema must have what the proposal needs */
+    /** A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs */
     on?: string;
     /** With `on`: whether the node only reports the changes, and keeps the files */
     preview?: boolean;

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -40,6 +41,11 @@ public final class RowViews {
     }
 
     static WriteResult previewed(Graph graph, String branch, LoadRequest.Preview preview) {
+        List<History.Change> changes;
+        // The branch has the ends that do not change.
+        try (GraphView head = graph.view(new ViewAddress.Head(branch))) {
+            changes = changes(preview.changes(), new Captions(Map.of()), List.of(head));
+        }
         return new WriteResult(
                 graph.entry().name(),
                 branch,
@@ -47,7 +53,7 @@ public final class RowViews {
                 GraphViews.counts(preview.counts()),
                 false,
                 Optional.of(true),
-                Optional.of(changes(preview.changes())),
+                Optional.of(changes),
                 Optional.empty(),
                 Optional.of(preview.schema().stream().map(Object::toString).toList())
                         .filter(steps -> !steps.isEmpty()));

@@ -50,8 +50,8 @@ final class FactChanges implements ChangeInterpreter {
             List<ChangedRow> overruled,
             GraphView target,
             List<String> refused) {
-        var reading = new Reading(rows, target);
-        List<PendingEntry> entries = reading.entries();
+        var interpreter = new Interpreter(rows, target);
+        List<PendingEntry> entries = interpreter.entries();
         var rivals = new HashMap<String, PendingEntry>();
         overruled.stream()
                 .filter(row -> has(row, MemorySchema.FACT))
@@ -68,7 +68,7 @@ final class FactChanges implements ChangeInterpreter {
                         .map(entry -> entry.finish(uses, earlier))
                         .sorted(PendingEntry.ORDER)
                         .toList(),
-                reading.implied);
+                interpreter.implied);
     }
 
     /** Whether a row has a label, before or after its change. */
@@ -77,7 +77,7 @@ final class FactChanges implements ChangeInterpreter {
                 .anyMatch(state -> state.labels().contains(label));
     }
 
-    private static final class Reading {
+    private static final class Interpreter {
         private final List<ChangedRow> rows;
         private final GraphView target;
         private final Map<NodeKey, ChangedRow> nodes = new LinkedHashMap<>();
@@ -86,7 +86,7 @@ final class FactChanges implements ChangeInterpreter {
         private final List<PendingEntry> others = new ArrayList<>();
         private final Set<EntityKey> implied = new HashSet<>();
 
-        Reading(List<ChangedRow> rows, GraphView target) {
+        Interpreter(List<ChangedRow> rows, GraphView target) {
             this.rows = rows.stream().filter(ChangedRow::isOpen).toList();
             this.target = target;
         }

@@ -131,7 +131,7 @@ record Recall(MemoryView view) {
         List<StoredFact> leading =
                 when.map(List::of)
                         .map(periods ->
-                                timeline.within(periods, timeline.during(periods, Ranking.DEPTH)))
+                                timeline.within(periods, timeline.during(periods, Ranker.DEPTH)))
                         .orElseGet(() -> about.isEmpty() ? view.pinned() : List.of());
         int pinned =
                 when.isEmpty()
@@ -158,7 +158,7 @@ record Recall(MemoryView view) {
                     MemorySchema.meaning(state.schema())
                             .filter(_ -> !request.wordsOnly().orElse(false));
         }
-        var ranking = new Ranking(view, question, about);
+        var ranking = new Ranker(view, question, about);
         ranking.addWords();
         meaning.ifPresent(index -> ranking.addMeaning(index, embed(question.text(), index)));
         LocalDate today = LocalDate.ofInstant(core.environment().clock().instant(), ZoneOffset.UTC);

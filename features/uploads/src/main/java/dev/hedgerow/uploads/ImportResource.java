@@ -204,17 +204,7 @@ final class ImportResource {
             ImportChoices body,
             ImportFolder folder,
             InputFile.Progress progress) {
-        if (!(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
-                || body.schema().isPresent()
-                || (body.sync().orElse(false) && body.graph().isEmpty())
-                || !body.nulls().orElse(List.of()).isEmpty()
-                || body.decimalMark().isPresent()
-                || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
-                || body.missing().equals(Optional.of(Import.MissingNode.SKIP))) {
-            throw Call.invalid(
-                    "The files are %s, which is imported as it is: leave out options and mappings"
-                            .formatted(format.title()));
-        }
+        requireNoDecisions(format, body, folder);
         Optional<OpenImport> existing =
                 current(principal, body).map(schema -> new OpenImport(schema, by(body)));
         if (existing.filter(graph -> !graph.schema().isOpen()).isPresent()) {
@@ -269,6 +259,21 @@ final class ImportResource {
                 QUERIES,
                 Map.of(),
                 Optional.of(graph));
+    }
+
+    private static void requireNoDecisions(
+            GraphFormat format, ImportChoices body, ImportFolder folder) {
+        if (!(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
+                || body.schema().isPresent()
+                || (body.sync().orElse(false) && body.graph().isEmpty())
+                || !body.nulls().orElse(List.of()).isEmpty()
+                || body.decimalMark().isPresent()
+                || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
+                || body.missing().equals(Optional.of(Import.MissingNode.SKIP))) {
+            throw Call.invalid(
+                    "The files are %s, which is imported as it is: leave out options and mappings"
+                            .formatted(format.title()));
+        }
     }
 
     /** An empty file is more likely a failed export than the wish to delete everything. */

@@ -66,6 +66,7 @@ public final class RowCommands {
     private static final String BY_HELP =
             "In an open graph: the property that identifies a node, or a relationship of a type";
 
+    private static final String ERRORS_HELP = "Write all problems of a rejected load to a file";
     private static final String NULL_HELP = "Treat this token as null in CSV files, such as NA";
 
     private final Session session;
@@ -110,10 +111,7 @@ public final class RowCommands {
                     List<String> by,
             @Option(names = "--zone", paramLabel = "ZONE", description = ZONE_HELP)
                     Optional<String> zone,
-            @Option(
-                            names = "--errors",
-                            paramLabel = "FILE",
-                            description = "Write all problems of a rejected load to a file")
+            @Option(names = "--errors", paramLabel = "FILE", description = ERRORS_HELP)
                     Optional<Path> errors,
             @Option(
                             names = {"-m", "--message"},

@@ -114,26 +114,22 @@ public final class ImportCommand {
             hasOptions |= sync || fileOptions.isGiven() || scopes.isGiven();
             return copy(graphAddress, files, database, exists(graphAddress), hasOptions);
         }
+        Optional<RepeatedKeys> chosen = Optional.ofNullable(repeated);
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<String> paths = unpacked(expanded(files), folder.path());
             List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark);
             var rules =
                     new ImportContext.Rules(
-                            yes,
-                            sync,
-                            missing,
-                            Optional.ofNullable(repeated),
-                            fileOptions.by,
-                            String.valueOf(
-                                    Path.of(files.getFirst())
-                                            .toAbsolutePath()
-                                            .normalize()
-                                            .getFileName()));
+                            yes, sync, missing, chosen, fileOptions.by, name(files));
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             return files(of, inputs, scopes, fileOptions, hasOptions);
         }
+    }
+
+    private static String name(List<String> files) {
+        return String.valueOf(Path.of(files.getFirst()).toAbsolutePath().normalize().getFileName());
     }
 
     private int files(

@@ -37,6 +37,9 @@ final class JoinedRows implements AutoCloseable {
      */
     private static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
 
+    /** The place of what a sync deletes. */
+    static final byte[] SYNC = Places.encode("sync");
+
     final TableLoad tables;
     final BranchOverlay branch;
     final LoadRequest.Mode mode;
@@ -86,12 +89,8 @@ final class JoinedRows implements AutoCloseable {
         return new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
-    /** Runs the joins, and returns the rows in the form of {@link LoadedRow}. */
+    /** The rows in the form of {@link LoadedRow}, after the joins. */
     Iterator<KeyedBytes> sorted() {
-        try (var ends = newSorter()) {
-            new NodeJoin(this, ends).run();
-            new RelationshipJoin(this).run(ends);
-        }
         return rows.sorted();
     }
 

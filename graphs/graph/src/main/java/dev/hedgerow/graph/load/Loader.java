@@ -371,7 +371,15 @@ public final class Loader {
                                     request.mode(),
                                     places,
                                     violations));
-            return joined.map(JoinedRows::sorted).orElseGet(sorter::sorted);
+            if (joined.isEmpty()) {
+                return sorter.sorted();
+            }
+            JoinedRows rows = joined.get();
+            try (var ends = rows.newSorter()) {
+                new NodeJoin(rows, ends).run();
+                new RelationshipJoin(rows).run(ends);
+            }
+            return rows.sorted();
         }
 
         /** The changes by type, or for tables by label. */

@@ -36,9 +36,6 @@ final class NodeJoin {
     /** Of the stored nodes with one key, so many tell that it is ambiguous. */
     private static final int CANDIDATES_MAX = 100;
 
-    /** The place of what a sync deletes. */
-    static final byte[] SYNC = Places.encode("sync");
-
     private final JoinedRows out;
     private final ExternalSorter ends;
     private final List<Label> labels;
@@ -380,7 +377,7 @@ final class NodeJoin {
             var lost = new HashSet<String>();
             var own = new LinkedHashSet<String>();
             OpenValues.ByName properties = before.properties();
-            byte[] place = SYNC;
+            byte[] place = JoinedRows.SYNC;
             for (KeyedBytes next = first; next != null; next = sorted.peek(id)) {
                 Tuple change = Tuple.decode(next.value());
                 if (change.isNull(1)) {

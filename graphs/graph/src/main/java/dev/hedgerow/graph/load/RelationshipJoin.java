@@ -234,7 +234,7 @@ final class RelationshipJoin {
             if (syncs && !stored.isEmpty() && (!rows.isEmpty() || isCovered())) {
                 stored.values().stream()
                         .filter(row -> key.map(row.properties()::containsKey).orElse(true))
-                        .forEach(row -> out.delete(row, ends, NodeJoin.SYNC));
+                        .forEach(row -> out.delete(row, ends, JoinedRows.SYNC));
             }
         }
 

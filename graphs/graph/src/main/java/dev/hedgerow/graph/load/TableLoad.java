@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
@@ -180,7 +181,9 @@ final class TableLoad implements AutoCloseable {
         this.violations = violations;
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
         byId = new ExternalSorter(limits.folder(), limits.partBytes());
-        covered = Set.copyOf(tables.snapshot().map(LoadRequest.Snapshot::labels).orElse(List.of()));
+        covered =
+                ValueMap.setOf(
+                        tables.snapshot().map(LoadRequest.Snapshot::labels).orElse(List.of()));
         covered.stream()
                 .filter(tables.keys()::containsKey)
                 .sorted()
@@ -678,7 +681,7 @@ final class TableLoad implements AutoCloseable {
     /** The relationship types that a sync covers. */
     Set<String> syncedTypes() {
         return tables.snapshot()
-                .map(snapshot -> Set.copyOf(snapshot.types()))
+                .map(snapshot -> ValueMap.setOf(snapshot.types()))
                 .orElseGet(() ->
                         shapes.stream()
                                 .filter(shape -> !shape.isOfNodes())

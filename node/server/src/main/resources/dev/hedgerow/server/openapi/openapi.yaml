@@ -337,7 +337,7 @@ paths:
     post:
       tags: [Row]
       operationId: load
-      description: "Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields `node`, `edge` and `rows` describe the files, and the parts `file` contain them. The file names connect both:\n\n    curl -F node=Airport=airports.csv -F edge=Route=flights.csv:from=origin,to=destination,flights=count \\\n         -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load\n\nWith NDJSON, the body contains the rows, and the fields are query parameters.\n\n`mode` applies to rows without an `op`. With `merge`, the default, missing properties keep their values. `replace` writes whole rows. `insert` refuses rows that exist. `sync` merges, and deletes the rows that the load does not contain, for each type in the load. Two rows for one node or edge are refused. With `preview=true` nothing is written, and `diff` lists the first 1,000 changes."
+      description: "Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields `node`, `edge` and `rows` describe the files, and the parts `file` contain them. The file names connect both:\n\n    curl -F node=Airport=airports.csv -F edge=Route=flights.csv:from=origin,to=destination,flights=count \\\n         -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load\n\nIn an open graph, the type of a table is a label, or `Source:TYPE:Target`, and the counts are by label.\n\nWith NDJSON, the body contains the rows, and the fields are query parameters.\n\n`mode` applies to rows without an `op`. With `merge`, the default, missing properties keep their values. `replace` writes whole rows. `insert` refuses rows that exist. `sync` merges, and deletes the rows that the load does not contain, for each type in the load. Two rows for one node or edge are refused. With `preview=true` nothing is written, and `diff` lists the first 1,000 changes."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
@@ -452,7 +452,7 @@ paths:
     post:
       tags: [Import]
       operationId: proposeImport
-      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the node would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph, and have no decisions. Its last event is called `proposal`."
+      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the node would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and have no decisions but `by` and `sync`. Its last event is called `proposal`."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -3355,6 +3355,8 @@ components:
         nulls: {type: array, items: {type: string}, description: "Words that mean null in every column, also in strings"}
         decimalMark: {type: string, enum: [POINT, COMMA], description: "For numbers such as 1.605 that can be read both ways; by default, other values must show it"}
         sent: {type: integer, description: "The number of files that the caller has sent. If the node has another number, as after a failover, the request fails with `not_found`"}
+        by: {type: object, additionalProperties: {type: string}, description: "For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The graph remembers it"}
+        source: {type: string, minLength: 1, maxLength: 255, description: "For files that describe a graph, the name under which the graph remembers their labels and types for a later sync; by default that of the first file or archive"}
       additionalProperties: false
     ImportEnded:
       description: "An import whose files were deleted."
@@ -3495,6 +3497,7 @@ components:
         edge: {type: array, items: {type: string}, description: "Such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
         rows: {type: array, items: {type: string}, description: "The names of JSONL files"}
         columns: {type: array, items: {type: string}, description: "The names of files whose lines are batches of up to 4,096 rows: {@code {\"type\": \"Item\", \"rows\": 2, \"columns\": {\"name\": [\"a\", null]}}}. A column is a list, or packed as in the result of a query. Edges have `edge` in place of `type`, and in `from` and `to` a list with a column for each part of the key."}
+        by: {type: array, items: {type: string}, description: "In an open graph, such as `Customer=mail`: the property that identifies the nodes of a label, or parallel relationships of a type. A label that is no word needs backticks."}
         file: {type: array, items: {type: string, contentMediaType: "application/octet-stream"}}
       additionalProperties: false
     LoadImport:
@@ -3505,7 +3508,7 @@ components:
         graph: {type: string}
         create: {type: boolean, default: false}
         message: {type: string, maxLength: 4096}
-        "on": {type: string, description: "A branch that gets the rows directly. Its schema must have what the proposal needs"}
+        "on": {type: string, description: "A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs"}
         preview: {type: boolean, default: false, description: "With `on`: whether the node only reports the changes, and keeps the files"}
       additionalProperties: false
     LoadedImport:

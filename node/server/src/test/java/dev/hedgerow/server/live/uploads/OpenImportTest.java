@@ -185,6 +185,14 @@ final class OpenImportTest {
     }
 
     @Test
+    void previewNamesTheEndsThatDoNotChange() {
+        create(Map.of(), "a.edgelist", "ada bob\n");
+
+        assertThat(update(Map.of("preview", true), "a.edgelist", "bob ada\n").body())
+                .contains("ada", "bob");
+    }
+
+    @Test
     void gmlOfNetworkxIsFoundByItsLabels() {
         create(Map.of(), "a.gml", "graph [ node [ id 0 label \"a\" ] ]");
 

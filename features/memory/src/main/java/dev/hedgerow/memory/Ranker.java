@@ -17,7 +17,7 @@ import java.util.Set;
  * Functions for Hybrid Retrieval", TOIS 2023). Unlike a fusion of ranks, that lets a clear match by
  * words stay ahead of vague ones by both. Decision 0140 has the measurements of the weights.
  */
-final class Ranking {
+final class Ranker {
     /** The length of each list of candidates: a fact can be good in the sum without leading any. */
     static final int DEPTH = 200;
 
@@ -44,7 +44,7 @@ final class Ranking {
     /**
      * @param about if there are any, only facts about these entities count
      */
-    Ranking(MemoryView view, Question question, List<String> about) {
+    Ranker(MemoryView view, Question question, List<String> about) {
         this.view = view;
         this.question = question;
         this.about = about;
