@@ -23,7 +23,7 @@ from hedgerow._tables import write_load
 from hedgerow._transport import Call
 
 #: "=" is kept exactly, "." is refused, and a letter is one of CONVERSIONS. The sources are Parquet,
-#: Arrow and the frame that pandas makes of it. An open graph takes no tables of Parquet.
+#: Arrow and the frame that pandas makes of it.
 TABLE = """
 value          in  String Bool I32 I64 U32 U64 F32 F64 Dec Date DateTime Uuid Json Blob enum list Vector open
 bool           PAp .      =    .   .   .   .   .   .   .   .    .        .    =    .    .    .    .      =
@@ -35,20 +35,20 @@ uint8          PAp .      .    =   =   =   =   =   =   =   e    e        .    = 
 uint16         PAp .      .    =   =   =   =   =   =   =   e    e        .    =    .    .    .    .      =
 uint32         PAp .      .    .   =   =   =   .   =   =   .    e        .    =    .    .    .    .      =
 uint64         PAp .      .    .   .   .   =   .   .   =   .    .        .    =    .    .    .    .      .
-float16        P   .      .    .   .   .   .   f   f   f   .    .        .    f    .    .    .    .      -
+float16        P   .      .    .   .   .   .   f   f   f   .    .        .    f    .    .    .    .      f
 float16        Ap  .      .    .   .   .   .   f   =   .   .    .        .    =    .    .    .    .      =
-float32        P   .      .    .   .   .   .   f   f   f   .    .        .    f    .    .    .    .      -
+float32        P   .      .    .   .   .   .   f   f   f   .    .        .    f    .    .    .    .      f
 float32        Ap  .      .    .   .   .   .   f   =   .   .    .        .    =    .    .    .    .      =
 float64        PAp .      .    .   .   .   .   f   =   .   .    .        .    =    .    .    .    .      =
 float64_whole  PAp .      .    .   f   .   f   f   =   f   .    .        .    =    .    .    .    .      =
 infinity       PAp .      .    .   .   .   .   .   .   .   .    .        .    .    .    .    .    .      =
-decimal_key    P   .      .    .   =   .   =   .   .   =   .    .        .    =    .    .    .    .      -
+decimal_key    P   .      .    .   =   .   =   .   .   =   .    .        .    =    .    .    .    .      =
 decimal_key    Ap  t      .    .   =   .   =   .   .   =   .    .        .    t    p    .    .    .      =
-decimal_huge   P   .      .    .   .   .   .   .   .   .   .    .        .    =    .    .    .    .      -
+decimal_huge   P   .      .    .   .   .   .   .   .   .   .    .        .    =    .    .    .    .      .
 decimal_huge   Ap  t      .    .   .   .   .   .   .   .   .    .        .    t    .    .    .    .      .
-decimal_price  P   .      .    .   .   .   .   f   f   =   .    .        .    f    .    .    .    .      -
+decimal_price  P   .      .    .   .   .   .   f   f   =   .    .        .    f    .    .    .    .      f
 decimal_price  Ap  t      .    .   .   .   .   f   f   =   .    .        .    t    .    .    .    .      f
-decimal_long   P   .      .    .   .   .   .   f   f   =   .    .        .    f    .    .    .    .      -
+decimal_long   P   .      .    .   .   .   .   f   f   =   .    .        .    f    .    .    .    .      .
 decimal_long   Ap  t      .    .   .   .   .   f   f   =   .    .        .    t    .    .    .    .      .
 string         PAp =      .    .   .   .   .   .   .   .   .    .        .    =    .    .    .    .      =
 large_string   PAp =      .    p   p   p   p   p   p   p   .    .        .    =    p    .    .    .      =
@@ -59,15 +59,15 @@ uuid           PAp t      .    .   .   .   .   .   .   .   .    .        t    t 
 date32         PAp t      .    .   .   .   .   .   .   .   =    .        .    t    .    .    .    .      =
 date64         PAp t      .    .   .   .   .   .   .   .   =    .        .    t    .    .    .    .      =
 time           PAp t      .    .   .   .   .   .   .   .   .    .        .    t    .    .    .    .      =
-time_ns        P   =      .    .   .   .   .   .   .   .   .    .        .    =    .    .    .    .      -
+time_ns        P   =      .    .   .   .   .   .   .   .   .    .        .    =    .    .    .    .      =
 time_ns        Ap  .      .    .   .   .   .   .   .   .   .    .        .    .    .    .    .    .      .
 local          PAp t      .    .   .   .   .   .   .   .   .    .        .    t    .    .    .    .      =
 zoned_ms       PAp t      .    .   .   .   .   .   .   .   .    =        .    t    .    .    .    .      =
 zoned_us       PAp t      .    .   .   .   .   .   .   .   .    =        .    t    .    .    .    .      =
 zoned_ns       PAp t      .    .   .   .   .   .   .   .   .    .        .    t    .    .    .    .      =
-duration       P   .      .    .   =   .   =   .   =   =   .    e        .    =    .    .    .    .      -
+duration       P   .      .    .   =   .   =   .   =   =   .    e        .    =    .    .    .    .      =
 duration       Ap  t      .    .   .   .   .   .   .   .   .    .        .    t    .    .    .    .      =
-duration_ns    P   .      .    =   =   =   =   .   =   =   .    e        .    =    .    .    .    .      -
+duration_ns    P   .      .    =   =   =   =   .   =   =   .    e        .    =    .    .    .    .      =
 duration_ns    Ap  t      .    .   .   .   .   .   .   .   .    .        .    t    .    .    .    .      =
 integers       PAp .      .    .   .   .   .   .   .   .   .    .        .    =    .    .    =    f      =
 floats         PAp .      .    .   .   .   .   .   .   .   .    .        .    =    .    .    .    =      =
@@ -290,7 +290,7 @@ def untyped(db: hedgerow.Client, source: str) -> dict[str, str]:
     for number, names in enumerate([[n for n in VALUES if n not in alone], *([n] for n in alone)]):
         try:
             load(graph, source, {f"T{number}": {name: array(name) for name in names}})
-        except (hedgerow.QueryError, hedgerow.InvalidRequestError, pa.ArrowInvalid):
+        except (hedgerow.InvalidDataError, hedgerow.InvalidRequestError, pa.ArrowInvalid):
             verdicts |= dict.fromkeys(names, ".")
             continue
         for name in names:
@@ -299,6 +299,8 @@ def untyped(db: hedgerow.Client, source: str) -> dict[str, str]:
             found = result.scalar()
             if isinstance(found, datetime):
                 found = result.to_arrow()["v"][0].as_py()
+            elif name == "time_ns":
+                found = graph.query(f"MATCH (n:T{number}) RETURN toString(n.time_ns)").scalar()
             elif isinstance(found, hedgerow.Duration):
                 found = pandas.Timedelta(str(found))
             verdicts[name] = verdict(name, source, found)
@@ -308,17 +310,16 @@ def untyped(db: hedgerow.Client, source: str) -> dict[str, str]:
 def main(data: str) -> None:
     with hedgerow.connect(data=data) as db:
         cells = {source: typed(db, source) for source in "PAp"}
-        open_cells = {source: untyped(db, source) for source in "Ap"}
+        open_cells = {source: untyped(db, source) for source in "PAp"}
     titles = [*PROPERTIES, "open"]
     lines = [f"{'value':15}in  " + " ".join(titles)]
     for name in VALUES:
         sources: dict[tuple[str, ...], str] = {}
         for source in "PAp":
-            row = (*cells[source][name], open_cells.get(source, open_cells["A"])[name])
+            row = (*cells[source][name], open_cells[source][name])
             sources[row] = sources.get(row, "") + source
         for row, these in sources.items():
-            shown = (*row[:-1], "-") if these == "P" else row
-            marks = (f"{mark:{len(title)}}" for mark, title in zip(shown, titles, strict=True))
+            marks = (f"{mark:{len(title)}}" for mark, title in zip(row, titles, strict=True))
             lines.append(f"{name:15}{these:4}{' '.join(marks)}".rstrip())
     assert lines == TABLE.strip().splitlines(), "the table is now\n" + "\n".join(lines)
     guide = (Path(__file__).parents[3] / "docs/how-to/data/loading-files.md").read_text()

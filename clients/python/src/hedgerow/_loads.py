@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 import tempfile
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
 _BYTES_MAX = 3 << 20
 _ROWS_MAX = 20_000
 _STEPS_MAX = 50
+_ESCAPED = re.compile(r'[\x00-\x1f"\\%]')
 
 
 @dataclass(frozen=True)
@@ -52,7 +54,7 @@ class _Step:
                 raise _invalid(f"The rows of {self.name} cannot be sent: {error}") from error
             count, size = len(value), len(json.dumps(value))
             if size <= _BYTES_MAX or count == 1:
-                yield value, count, size
+                yield self.rows[first : first + count], count, size
                 first += count
             step = max(1, min(_ROWS_MAX, count * _BYTES_MAX * 3 // 4 // size))
 
@@ -100,6 +102,8 @@ class Load:
         }
         with ExitStack() as stack:
             files: list[tuple[str, IO[bytes]]] = []
+            named: set[str] = set()
+            empty: set[str] = set()
             for kind, frames in (("type", nodes), ("edge", edges)):
                 for name, data in frames.items():
                     file = stack.enter_context(tempfile.SpooledTemporaryFile(1 << 24))
@@ -107,14 +111,15 @@ class Load:
                         field = write_labelled(kind, name, data, file)
                     else:
                         field = write_load(kind, name, data, file, _times(types, name))
-                    fields.setdefault(field, []).append(name)
-                    files.append((name, file))
+                    # A label can have characters that a form would escape in the name of a file.
+                    plain = _ESCAPED.sub(lambda found: f"%{ord(found[0]):02X}", name)
+                    fields.setdefault(field, []).append(plain)
+                    files.append((plain, file))
+                    (named if file.tell() else empty).update(name.split(":"))
             if not files:
                 raise _invalid("The load has no rows", "pass nodes or edges")
             # The node learns the names from the rows, and refuses the key of any other.
-            named = {part for name, file in files if file.tell() for part in name.split(":")}
-            empty = {part for name, _ in files for part in name.split(":")} - named
-            for name in sorted((keys or {}).keys() - empty):
+            for name in sorted((keys or {}).keys() - (empty - named)):
                 fields.setdefault("by", []).append(f"{_quoted(name)}={(keys or {})[name]}")
             address = path("graphs", self.graph.name, "load")
             call = Call("POST", address, fields=fields, files=files, key=self.key)
@@ -150,19 +155,20 @@ class Load:
         edges = _networkx.open_edges(graph, type, nodes)
         old_edges = self._existing_edges(edges, old_nodes, graph.is_directed())
         old = {row["id"] for row in (*old_nodes, *old_edges)}
-        new = [
+        new_nodes, new_edges = (
             {name: _networkx.stored(row for row in rows if row["id"] not in old)}
             for name, rows in (("Node", nodes.values()), ("Relationship", edges))
-        ]
+        )
         if not old:
-            return replace(self, mode="insert")._files(*new)
+            return replace(self, mode="insert")._files(new_nodes, new_edges)
         update = "WHERE elementId(x) = row.id SET x += row.properties"
         steps = [
             _Step("the nodes", f"MATCH (x) {update}", old_nodes),
             _Step("the edges", f"MATCH ()-[x]->() {update}", old_edges),
         ]
         with self._draft() as branch:
-            replace(self, at=branch, mode="insert", key=f"{self.key}-new")._files(*new)
+            part = replace(self, at=branch, mode="insert", key=f"{self.key}-new")
+            part._files(new_nodes, new_edges)
             for statement in _statements(steps):
                 self.graph.query(statement["cypher"], statement["parameters"], at=branch)
             return self._merge(branch)

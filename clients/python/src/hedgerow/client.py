@@ -215,8 +215,8 @@ class Client:
         """Makes a graph of files, directories or ZIP archives, as ``hedgerow import`` does.
 
         Tables are treated as by :meth:`import_frames`. Files that describe a graph, such as GML,
-        an edge list or a Cypher script, become a new open graph. ``separator`` is that of the
-        fields in CSV files; by default, their first line shows it.
+        an edge list or a Cypher script, become a new open graph, or a review of one that exists.
+        ``separator`` is that of the fields in CSV files; by default, their first line shows it.
         """
         paths = [each for file in files for each in _files_in(Path(file))]
         if not paths or len({each.name for each in paths}) < len(paths):

@@ -58,7 +58,7 @@ final class JoinedRows implements AutoCloseable {
     private final Counts.Tally counts = new Counts.Tally();
 
     // Nearly all new entities of a table have the same identity.
-    private final Map<TableShape, List<String>> patterns = new IdentityHashMap<>();
+    private final IdentityHashMap<TableShape, List<String>> patterns = new IdentityHashMap<>();
     private final Map<List<String>, List<String>> incarnated = new HashMap<>();
 
     JoinedRows(

@@ -70,7 +70,8 @@ final class TableLoad implements AutoCloseable {
     private final List<TableShape> shapes = new ArrayList<>();
     private final Map<List<Object>, Integer> shapeNumbers = new HashMap<>();
     private final Map<String, Label> labels = new LinkedHashMap<>();
-    private final Map<TableShape, Map<String, String>> declared = new IdentityHashMap<>();
+    private final IdentityHashMap<TableShape, Map<String, String>> declared =
+            new IdentityHashMap<>();
 
     private final ExternalSorter byId;
 
