@@ -205,13 +205,7 @@ final class ImportResource {
             ImportFolder folder,
             InputFile.Progress progress) {
         requireNoDecisions(format, body, folder);
-        Optional<OpenImport> existing =
-                current(principal, body).map(schema -> new OpenImport(schema, by(body)));
-        if (existing.filter(graph -> !graph.schema().isOpen()).isPresent()) {
-            throw Call.invalid(
-                    "The files are %s, which only an open graph takes, and %s is typed: choose a name that is free"
-                            .formatted(format.title(), body.graph().orElseThrow()));
-        }
+        Optional<OpenImport> existing = openGraph(principal, format, body);
         String first = folder.use(() -> folder.nameOf(folder.paths().getFirst()));
         String source = body.source().or(() -> folder.archiveOf(first)).orElse(first);
         GraphRows read =
@@ -259,6 +253,18 @@ final class ImportResource {
                 QUERIES,
                 Map.of(),
                 Optional.of(graph));
+    }
+
+    /** The graph that gets files of a format; empty for a new one. */
+    private Optional<OpenImport> openGraph(
+            Principal principal, GraphFormat format, ImportChoices body) {
+        Optional<Schema> schema = current(principal, body);
+        if (schema.filter(each -> !each.isOpen()).isPresent()) {
+            throw Call.invalid(
+                    "The files are %s, which only an open graph takes, and %s is typed: choose a name that is free"
+                            .formatted(format.title(), body.graph().orElseThrow()));
+        }
+        return schema.map(each -> new OpenImport(each, by(body)));
     }
 
     private static void requireNoDecisions(

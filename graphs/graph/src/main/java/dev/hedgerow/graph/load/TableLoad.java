@@ -158,10 +158,9 @@ final class TableLoad implements AutoCloseable {
         }
 
         private static String text(ByteBuffer in) {
-            int length = in.getInt();
-            var text = new String(in.array(), in.position(), length, StandardCharsets.UTF_8);
-            in.position(in.position() + length);
-            return text;
+            var text = new byte[in.getInt()];
+            in.get(text);
+            return new String(text, StandardCharsets.UTF_8);
         }
 
         byte[] place() {
@@ -194,7 +193,7 @@ final class TableLoad implements AutoCloseable {
                                 new Label(
                                         labels.size(),
                                         name,
-                                        Optional.of(tables.keys().get(name)),
+                                        Optional.ofNullable(tables.keys().get(name)),
                                         true,
                                         new ArrayList<>())));
     }
