@@ -574,16 +574,19 @@ from,to,id%s
                                         path + "/load?on=agent/a",
                                         forged.replace(
                                                 "\"Relationship", "\"Node:Relationship:Node")),
-                                server.ask(agent, "POST", load, form, headers),
                                 ask(writer, path + "/load", forged),
                                 ask(lead, path + "/load?on=agent/a", forged)))
                 .allSatisfy(
                         answer -> assertThat(answer.body()).contains("forbidden", "choose the id"));
+        // A table of an open graph has labels, and so cannot name a stored row at all.
+        assertThat(server.ask(agent, "POST", load, form, headers).body())
+                .contains(isOpen ? "do not say which labels" : "choose the id");
         ok(ask(agent, path + "/load?on=agent/a&mode=sync", export));
         ok(ask(writer, path + "-copy/load", export));
         assertThat(admin("GET /graphs/%s-copy/export".formatted(graph), "").body())
                 .contains(stored);
-        ok(server.ask(server.token(), "POST", load, form, headers));
+        assertThat(server.ask(server.token(), "POST", load, form, headers).status())
+                .isEqualTo(isOpen ? 400 : 200);
     }
 
     @Test
@@ -675,8 +678,16 @@ id
 """
                         .replace("\n", "\r\n");
         var headers = Map.of("Content-Type", "multipart/form-data; boundary=x");
-        assertThat(server.ask(writer, "POST", "/v1/graphs/seats/load", form, headers).status())
-                .isEqualTo(403);
+        // A table of that name has nodes with that label.
+        ok(server.ask(writer, "POST", "/v1/graphs/seats/load", form, headers));
+        assertThat(
+                        admin("GET /graphs/seats/export", "")
+                                .body()
+                                .lines()
+                                .filter(each -> each.contains("000000000001")))
+                .singleElement()
+                .asString()
+                .contains("\"type\":\"Node\"");
         ok(ask(writer, "POST /graphs/seats/load", export));
         ok(ask(writer, "POST /graphs/seats/load?mode=sync", retired.getFirst()));
         ok(ask(writer, "POST /graphs/copy/load", export));

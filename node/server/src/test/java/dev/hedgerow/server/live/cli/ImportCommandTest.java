@@ -290,7 +290,7 @@ class ImportCommandTest {
     }
 
     @Test
-    void tableForAnOpenGraphIsRefusedWithTheAlternatives() throws IOException {
+    void tableForAnOpenGraphBecomesALabel() throws IOException {
         assertThat(run("graph", "create", "bare")).as(this::output).isZero();
 
         assertThat(
@@ -299,7 +299,7 @@ class ImportCommandTest {
                                 "bare",
                                 file("bare/people.csv", "id,mail\na,b\n").toString(),
                                 "--yes"))
-                .isNotZero();
-        assertThat(output()).contains("open graph", "LOAD CSV").doesNotContain("expected");
+                .isZero();
+        assertThat(output()).contains("Wrote 1 Person inserted as one commit");
     }
 }

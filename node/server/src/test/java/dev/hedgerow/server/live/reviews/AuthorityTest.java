@@ -519,7 +519,7 @@ final class AuthorityTest {
         assertThat(judged("MATCH (a:Account) CREATE (:Fact)-[:ABOUT]->(a)"))
                 .contains("attaches ABOUT");
         assertThat(judged("MATCH (f:Fact), (e:Entity) WITH * LIMIT 1 CREATE (f)-[:ABOUT]->(e)"))
-                .contains("attaches ABOUT");
+                .contains("adds a link ABOUT, which the rule does not allow");
     }
 
     @Test
