@@ -129,7 +129,12 @@ final class FactChanges implements ChangeInterpreter {
                                 _ ->
                                         PendingEntry.ofUnchangedFact(
                                                 state(from).orElseThrow(), namesIn(from)));
-                entry.addAbout(row, name(to));
+                entry.addAbout(
+                        row,
+                        name(to),
+                        Optional.ofNullable(nodes.get(to))
+                                .filter(entity -> entity.before().isEmpty())
+                                .isPresent());
             } else {
                 entry = PendingEntry.ofLink(row, name(from), name(to));
                 others.add(entry);

@@ -77,6 +77,9 @@ final class PendingEntry {
 
     private boolean deletes;
 
+    /** Whether it gets an {@code ABOUT} to an entity that the target has. */
+    private boolean isAboutKnown;
+
     private PendingEntry(
             String kind,
             Optional<State> before,
@@ -202,7 +205,8 @@ final class PendingEntry {
         }
     }
 
-    void addAbout(ChangedRow row, String name) {
+    void addAbout(ChangedRow row, String name, boolean isNewEntity) {
+        isAboutKnown |= row.after().isPresent() && !isNewEntity;
         rows.add(row.change().key());
         noteOthers(row, MemorySchema.ABOUT, Set.of());
         boolean stays = before.isPresent() && after.isPresent();
@@ -415,12 +419,15 @@ final class PendingEntry {
                 attachesFreely());
     }
 
-    /** A new text says what it is about. A fact that keeps its text gets no entity for free. */
+    /**
+     * A new text says what it is about. A fact that keeps its text gets only new entities for free.
+     */
     private boolean attachesFreely() {
         return kind.equals(FACT)
                 && after.filter(state -> state.labels().size() == 1).isPresent()
-                && !before.flatMap(state -> text(state, MemorySchema.TEXT))
-                        .equals(after.flatMap(state -> text(state, MemorySchema.TEXT)));
+                && !(isAboutKnown
+                        && before.flatMap(state -> text(state, MemorySchema.TEXT))
+                                .equals(after.flatMap(state -> text(state, MemorySchema.TEXT))));
     }
 
     private void mark(boolean wasRefused) {
