@@ -266,6 +266,37 @@ def test_graphs_of_networkx_can_share_nodes(db: hedgerow.Client, schema: str | N
     assert edges.rows == [(1, 2, 5), (2, 3, None)]
 
 
+def test_agent_updates_its_branch_from_networkx(db: hedgerow.Client) -> None:
+    graph = new(db)
+    graph.query("CREATE (:P {id: 2, a: 1, b: 1})-[:R {v: 1}]->(:P {id: 1})")
+    token = db.create_token("nx", "write", graphs=[graph.name], branches="agent/")
+    undirected = networkx.Graph([(1, 2, {"w": 5})])
+    undirected.nodes[2]["a"] = None
+
+    with hedgerow.connect(db.urls, token=token.secret) as agent:
+        own = agent.graph(graph.name)
+        own.create_branch("agent/nx")
+        own.load_networkx(undirected, label="P", type="R", at="agent/nx")
+
+    found = graph.query("MATCH (a)-[e]->() RETURN properties(a), properties(e)", at="agent/nx")
+    assert found.rows == [({"id": 2, "b": 1}, {"v": 1, "w": 5})]
+
+
+def test_load_of_networkx_loses_no_concurrent_write(
+    db: hedgerow.Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    graph = new(db)
+    graph.query("CREATE (:P {id: 1})")
+    changed = networkx.Graph([(1, 2)])
+    # The load asks for the direction after it has read the nodes.
+    monkeypatch.setattr(changed, "is_directed", lambda: graph.query("MATCH (p) SET p.a = 1"))
+
+    with pytest.raises(hedgerow.ConflictError):
+        graph.load_networkx(changed, label="P")
+
+    assert graph.query("MATCH (p) RETURN p.a").rows == [(1,)]
+
+
 def test_parameter_that_is_too_large_names_the_load(shop: Graph) -> None:
     with pytest.raises(hedgerow.HedgerowError, match=r"graph\.load"):
         shop.query("RETURN size($rows)", {"rows": ["x" * 2**20] * 17})

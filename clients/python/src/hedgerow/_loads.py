@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import re
 import tempfile
-from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import dataclass, replace
-from datetime import timedelta
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+from contextlib import ExitStack
+from dataclasses import dataclass
 from typing import IO, TYPE_CHECKING, Any
 
 from . import _networkx
@@ -18,45 +15,17 @@ from ._frames import Frame
 from ._json import build
 from ._tables import write_labelled, write_load
 from ._transport import Call, path
-from .draft import unwinding
-from .errors import HedgerowError, InvalidRequestError
+from .errors import InvalidRequestError
 from .models import Commit
 from .operation import await_written
-from .values import encode
 
 if TYPE_CHECKING:
     import networkx
 
     from .graph import Graph
 
-# Of one request. The node reads 16 MiB and 2 million values, and a value has at least two bytes.
-_BYTES_MAX = 3 << 20
-_ROWS_MAX = 20_000
-_STEPS_MAX = 50
+_PAGE_ROWS = 1_000
 _ESCAPED = re.compile(r'[\x00-\x1f"\\%]')
-
-
-@dataclass(frozen=True)
-class _Step:
-    """Cypher for each ``row``."""
-
-    name: str
-    cypher: str
-    rows: list[dict[str, Any]]
-
-    def slices(self) -> Iterator[tuple[Any, int, int]]:
-        """Parameters that fit into a request, each with its numbers of rows and bytes."""
-        first, step = 0, 100
-        while first < len(self.rows):
-            try:
-                value = encode(self.rows[first : first + step])
-            except TypeError as error:
-                raise _invalid(f"The rows of {self.name} cannot be sent: {error}") from error
-            count, size = len(value), len(json.dumps(value))
-            if size <= _BYTES_MAX or count == 1:
-                yield self.rows[first : first + count], count, size
-                first += count
-            step = max(1, min(_ROWS_MAX, count * _BYTES_MAX * 3 // 4 // size))
 
 
 @dataclass(frozen=True)
@@ -93,13 +62,7 @@ class Load:
         types: Sequence[Mapping[str, Any]] | None = (),
     ) -> Commit:
         """``types`` is ``None`` if the names are the labels of an open graph."""
-        fields: dict[str, Any] = {
-            "on": self.at,
-            "mode": self.mode,
-            "preview": str(self.preview).lower(),
-            **({"message": self.message} if self.message else {}),
-            **({} if zone is None else {"zone": zone}),
-        }
+        fields: dict[str, Any] = {} if zone is None else {"zone": zone}
         with ExitStack() as stack:
             files: list[tuple[str, IO[bytes]]] = []
             named: set[str] = set()
@@ -121,101 +84,95 @@ class Load:
             # The node learns the names from the rows, and refuses the key of any other.
             for name in sorted((keys or {}).keys() - (empty - named)):
                 fields.setdefault("by", []).append(f"{_quoted(name)}={(keys or {})[name]}")
-            address = path("graphs", self.graph.name, "load")
-            call = Call("POST", address, fields=fields, files=files, key=self.key)
-            title = f"load {self.graph.name}"
-            return build(Commit, await_written(call, self.graph._transport, title, self.progress))
+            return self._send(fields, files)
 
-    @contextmanager
-    def _draft(self) -> Iterator[str]:
-        """A temporary branch. A repeated load has the same name, as its key demands."""
-        name = f"draft/load-{hashlib.sha256(self.key.encode()).hexdigest()[:12]}"
-        with unwinding():
-            self.graph.create_branch(name, self.at, ttl=timedelta(days=1))
-            try:
-                yield name
-            finally:
-                with suppress(HedgerowError):
-                    self.graph.delete_branch(name)
-
-    def _merge(self, branch: str) -> Commit:
-        return self.graph.merge(
-            branch, self.at, message=self.message, progress=self.progress, key=self.key
-        )
+    def _send(self, fields: Mapping[str, Any], files: list[tuple[str, IO[bytes]]]) -> Commit:
+        options = {
+            "on": self.at,
+            "mode": self.mode,
+            "preview": str(self.preview).lower(),
+            **({"message": self.message} if self.message else {}),
+        }
+        address = path("graphs", self.graph.name, "load")
+        call = Call("POST", address, fields={**options, **fields}, files=files, key=self.key)
+        title = f"load {self.graph.name}"
+        return build(Commit, await_written(call, self.graph._transport, title, self.progress))
 
     def networkx(self, graph: networkx.Graph, label: str, type: str, key: str) -> Commit:
         schema = self.graph._get("schema", at=self.at)
         if not schema.get("open"):
             names = [each["name"] for each in schema["edges"]]
             return self._files(*_networkx.typed_rows(graph, label, type, key, names))
-        # Only stored rows can keep the ids of to_networkx, and only Cypher can update properties.
+        if not graph:
+            raise _invalid("The load has no rows", "pass a graph with nodes")
+        # Only stored rows can have several labels, and keep the ids of to_networkx.
         nodes = _networkx.open_nodes(graph, label, key)
         exact = {id for _, id in graph.nodes(data=":id")}
-        old_nodes = self._existing_nodes(list(nodes.values()), key, exact)
+        has_old = self._find_nodes(list(nodes.values()), key, exact)
         edges = _networkx.open_edges(graph, type, nodes)
-        old_edges = self._existing_edges(edges, old_nodes, graph.is_directed())
-        old = {row["id"] for row in (*old_nodes, *old_edges)}
-        new_nodes, new_edges = (
-            {name: _networkx.stored(row for row in rows if row["id"] not in old)}
-            for name, rows in (("Node", nodes.values()), ("Relationship", edges))
-        )
-        if not old:
-            return replace(self, mode="insert")._files(new_nodes, new_edges)
-        update = "WHERE elementId(x) = row.id SET x += row.properties"
-        steps = [
-            _Step("the nodes", f"MATCH (x) {update}", old_nodes),
-            _Step("the edges", f"MATCH ()-[x]->() {update}", old_edges),
-        ]
-        with self._draft() as branch:
-            part = replace(self, at=branch, mode="insert", key=f"{self.key}-new")
-            part._files(new_nodes, new_edges)
-            for statement in _statements(steps):
-                self.graph.query(statement["cypher"], statement["parameters"], at=branch)
-            return self._merge(branch)
+        if has_old:
+            self._find_edges(edges, graph.is_directed())
+        with tempfile.SpooledTemporaryFile(1 << 24) as file:
+            for row in (*nodes.values(), *edges):
+                file.write(f"{json.dumps(row)}\n".encode())
+            return self._send({"rows": "graph"}, [("graph", file)])
 
-    def _existing_nodes(
-        self, nodes: list[dict[str, Any]], key: str, exact: set[str]
-    ) -> list[dict[str, Any]]:
-        """Those that the graph has, which get the stored id. Only ``exact`` ids hide the key."""
-        ids, named = set(), {}
-        cypher = f"MATCH (n) RETURN elementId(n), labels(n), n.{_quoted(key)}"
-        wanted = {node["id"] for node in nodes}
-        names = {_hashable(node["properties"].get(key)) for node in nodes} - {None}
-        with self.graph.stream(cypher, at=self.at) as rows:
-            for id, labels, name in rows:
-                if id in wanted:
-                    ids.add(id)
-                elif _hashable(name) in names:
-                    named[frozenset(labels), _hashable(name)] = id
-        for node in nodes:
-            identity = frozenset(node["labels"]), _hashable(node["properties"].get(key))
-            if node["id"] not in ids and node["id"] not in exact and identity in named:
-                node["id"] = named[identity]
-                ids.add(node["id"])
-        return [node for node in nodes if node["id"] in ids]
+    def _stored(self, type: str) -> Iterator[dict[str, Any]]:
+        request = {"type": type, "at": self.at, "limit": _PAGE_ROWS}
+        page = self.graph._post("find", request, None)
+        yield from page["rows"]
+        while "next" in page:
+            more = {"at": page["commit"], "after": page["next"]}
+            page = self.graph._post("find", request | more, None)
+            yield from page["rows"]
 
-    def _existing_edges(
-        self, edges: list[dict[str, Any]], nodes: list[dict[str, Any]], is_directed: bool
-    ) -> list[dict[str, Any]]:
-        """Those that the graph has by their id, or by type and ends. They get the stored id."""
-        ids = [node["id"] for node in nodes]
-        cypher = (
-            "UNWIND $ids AS id MATCH (a)-[e]->(b) WHERE elementId(a) = id"
-            " RETURN elementId(e), type(e), id, elementId(b)"
-        )
-        stored = defaultdict(list)
-        for first in range(0, len(ids), _ROWS_MAX):
-            part = {"ids": ids[first : first + _ROWS_MAX]}
-            for id, type, *ends in self.graph.query(cypher, part, at=self.at):
-                stored[(type, *(ends if is_directed else sorted(ends)))].append(id)
-        found = []
-        for edge in edges:
-            ends = [edge["from"], edge["to"]]
-            same = stored[(edge["type"], *(ends if is_directed else sorted(ends)))]
-            if same and (edge["id"] is None or edge["id"] in same):
-                edge["id"] = same.pop(same.index(edge["id"]) if edge["id"] else 0)
-                found.append(edge)
-        return found
+    def _find_nodes(self, nodes: list[dict[str, Any]], key: str, exact: set[str]) -> bool:
+        """Turns those that the graph has into updates. Only ``exact`` ids hide the key."""
+
+        def name(labels: list[str], properties: Mapping[str, Any]) -> Hashable:
+            return frozenset(labels), _hashable(properties.get(key))
+
+        by_id = {node["data"]["id"]: node for node in nodes}
+        by_name = {
+            name(node["data"]["labels"], node["data"]["properties"]): id
+            for id, node in by_id.items()
+            if id not in exact and key in node["data"]["properties"]
+        }
+        found = {}
+        for old in self._stored("Node"):
+            if old["key"] in by_id:
+                found[old["key"]] = old
+            elif id := by_name.get(name(old["labels"], old["properties"])):
+                found.setdefault(id, old)
+        for id, old in found.items():
+            _update(by_id[id], old)
+            del by_id[id]["data"]["labels"]
+        return bool(found)
+
+    def _find_edges(self, edges: list[dict[str, Any]], is_directed: bool) -> None:
+        """Turns those into updates that the graph has by their id, or by type and ends."""
+
+        def group(type: str, row: Mapping[str, Any]) -> Hashable:
+            ends = row["from"], row["to"]
+            return type, ends if is_directed else frozenset(ends)
+
+        stored: dict[Hashable, dict[str, Any]] = {
+            group(edge["data"]["type"], edge): {} for edge in edges
+        }
+        for old in self._stored("Relationship"):
+            stored.get(group(old["edge"], old), {})[old["key"]] = old
+        # An edge with an id chooses first, so that no other edge takes its row.
+        for edge in sorted(edges, key=lambda each: "id" not in each["data"]):
+            same = stored[group(edge["data"]["type"], edge)]
+            if old := same.pop(edge["data"].get("id") or next(iter(same), ""), None):
+                _update(edge, old)
+                edge |= {"from": old["from"], "to": old["to"]}
+
+
+def _update(row: dict[str, Any], old: Mapping[str, Any]) -> None:
+    """The row replaces all properties, so it must fail if another writer has changed one."""
+    row |= {"op": "update", "ifVersion": old["version"]}
+    row["data"] |= {"id": old["key"], "properties": old["properties"] | row["data"]["properties"]}
 
 
 def _invalid(message: str, fix: str = "") -> InvalidRequestError:
@@ -234,23 +191,6 @@ def _quoted(name: str) -> str:
 
 
 def _hashable(value: Any) -> Hashable:
-    if isinstance(value, (list, tuple)):
-        return tuple(map(_hashable, value))
-    return value if isinstance(value, Hashable) else repr(value)
-
-
-def _statements(steps: Iterable[_Step]) -> Iterator[dict[str, Any]]:
-    """The ``cypher`` and ``parameters`` of as few requests as possible."""
-    parts: list[str] = []
-    parameters: dict[str, Any] = {}
-    rows = size = 0
-    for step in steps:
-        for value, more_rows, more in step.slices():
-            is_full = rows + more_rows > 2 * _ROWS_MAX or size + more > _BYTES_MAX
-            if parts and (is_full or len(parts) == _STEPS_MAX):
-                yield {"cypher": "\n".join(parts), "parameters": parameters}
-                parts, parameters, rows, size = [], {}, 0, 0
-            parameters[name := f"p{len(parts)}"] = value
-            parts.append(f"CALL () {{ UNWIND ${name} AS row {step.cypher} }}")
-            rows, size = rows + more_rows, size + more
-    yield {"cypher": "\n".join(parts) or "FINISH", "parameters": parameters}
+    if isinstance(value, dict):
+        return tuple(map(_hashable, value.items()))
+    return tuple(map(_hashable, value)) if isinstance(value, (list, tuple)) else value

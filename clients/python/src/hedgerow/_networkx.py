@@ -93,37 +93,37 @@ def typed_rows(
 
 
 def open_nodes(graph: networkx.Graph, label: str, key: str) -> dict[Hashable, dict[str, Any]]:
-    """The nodes by name. Ids follow from names, so two concurrent loads cannot both add one."""
+    """Stored rows by name. Ids follow from names, so two concurrent loads cannot both add one."""
     nodes = {}
     for name, attributes in graph.nodes(data=True):
         labels = _labels(attributes, label)
-        nodes[name] = {
+        data = {
             "id": attributes.get(":id") or _id(sorted(labels), attributes.get(":key", name)),
             "labels": labels,
-            "properties": _properties(attributes, key, name),
+            "properties": _stored(_properties(attributes, key, name)),
         }
+        nodes[name] = {"op": "insert", "type": "Node", "data": data}
     return nodes
 
 
 def open_edges(
     graph: networkx.Graph, type: str, nodes: Mapping[Hashable, Mapping[str, Any]]
 ) -> list[dict[str, Any]]:
-    """The edges. Only those from :func:`to_networkx` have an id."""
+    """Stored rows. Only those from :func:`to_networkx` have an id; the server chooses others."""
     return [
         {
-            "id": attributes.get(":id"),
-            "type": attributes.get(":type", type),
-            "properties": _own(attributes),
-            "from": nodes[source]["id"],
-            "to": nodes[target]["id"],
+            "op": "insert",
+            "edge": "Relationship",
+            "from": nodes[source]["data"]["id"],
+            "to": nodes[target]["data"]["id"],
+            "data": {
+                **({"id": attributes[":id"]} if ":id" in attributes else {}),
+                "type": attributes.get(":type", type),
+                "properties": _stored(_own(attributes)),
+            },
         }
         for source, target, attributes in graph.edges(data=True)
     ]
-
-
-def stored(rows: Iterable[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Nodes or edges as an open graph stores them. The server chooses the ids that edges lack."""
-    return [row | {"properties": _stored(row["properties"])} for row in rows]
 
 
 def _labels(attributes: Mapping[str, Any], default: str) -> list[str]:
@@ -148,7 +148,7 @@ def _properties(attributes: Mapping[str, Any], key: str, name: Hashable) -> dict
 
 def _stored(properties: Mapping[str, Any]) -> dict[str, Any]:
     try:
-        return {str(k): _value(v) for k, v in properties.items() if v is not None}
+        return {str(k): _value(v) for k, v in properties.items()}
     except TypeError as error:
         raise InvalidRequestError(
             f"An attribute cannot be sent: {error}", code="invalid_request"

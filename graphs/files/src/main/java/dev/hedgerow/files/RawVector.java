@@ -134,10 +134,19 @@ public final class RawVector {
             byte[] utf8 = string.getBytes(UTF_8);
             addText(utf8, 0, utf8.length);
         } else {
-            append(Kind.OBJECT, objects.size());
-            objects.add(raw);
-            objectBytes += bytes(raw);
+            addObject(raw, bytes(raw));
         }
+    }
+
+    /**
+     * Appends a value that is no text or number, without looking at it.
+     *
+     * @param bytes its estimated memory
+     */
+    public void addObject(Object raw, long bytes) {
+        append(Kind.OBJECT, objects.size());
+        objects.add(raw);
+        objectBytes += bytes;
     }
 
     private static long bytes(@Nullable Object raw) {

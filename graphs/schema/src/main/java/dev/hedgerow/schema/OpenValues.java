@@ -77,7 +77,7 @@ public final class OpenValues {
     public abstract static class ByName extends AbstractMap<String, Object> {
         public static final ByName EMPTY = of(Map.of());
 
-        /** Only a {@link ColumnView} extends this class. */
+        /** Outside this file, only a {@link ColumnView} extends this class. */
         protected ByName() {}
 
         /** The properties themselves if they have this form. */
@@ -194,6 +194,45 @@ public final class OpenValues {
         @Override
         public int hashCode() {
             return super.hashCode();
+        }
+    }
+
+    /**
+     * Valid properties in their stored form. A load copies them into its rows, so they are decoded
+     * only for other readers.
+     */
+    public static final class Encoded extends ByName {
+        private final byte[] element;
+        private @Nullable Decoded decoded;
+
+        /**
+         * @param element from {@link Values#encode}; it must not change afterwards
+         */
+        public Encoded(byte[] element) {
+            this.element = element;
+        }
+
+        /** Appends the properties as one element. */
+        public void copy(TupleWriter out) {
+            out.encoded(element, 0, element.length);
+        }
+
+        @Override
+        public Decoded decoded() {
+            if (decoded == null) {
+                decoded = (Decoded) Values.decode(new ValueType.OpenMap(), element);
+            }
+            return decoded;
+        }
+
+        @Override
+        public List<String> names() {
+            return decoded().names();
+        }
+
+        @Override
+        public @Nullable Object get(@Nullable Object name) {
+            return decoded().get(name);
         }
     }
 

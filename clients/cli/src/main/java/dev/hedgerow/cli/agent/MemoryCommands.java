@@ -56,9 +56,12 @@ public final class MemoryCommands {
             @Mixin ScopeOptions scopes)
             throws IOException {
         Optional<String> scope = scopes.scope(session);
-        // The first conversation runs this before its agent has created the memory.
+        // The first conversation runs this before its agent has created the memory. Only a
+        // directory can remember a model.
         Optional<Memory.Brief> brief =
-                session.opensNewDirectory() ? Optional.empty() : read(agent, graph, scope);
+                session.opensNewDirectory() && agent.model.isEmpty()
+                        ? Optional.empty()
+                        : read(agent, graph, scope);
         return session.answer(
                 brief.orElse(new Memory.Brief(List.of(), 0, 0, 0)),
                 found ->

@@ -22,12 +22,8 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,6 +61,7 @@ public final class GraphSink implements AutoCloseable {
     private static final int NAMES_MAX = 10_000;
     private static final int ID_MAX = 10_000;
     private static final int ENTRY_BYTES = 160;
+    private static final int RECENT_ENTRIES = 1 << 16;
     private static final byte[] NONE = {};
 
     /** As many hashes as fit into 16 MiB. */
@@ -77,12 +74,19 @@ public final class GraphSink implements AutoCloseable {
     private final ResourceAccount account = ImportResources.account();
     private final RowSpool nodeRows;
     private final RowSpool relationshipRows;
-    private final MessageDigest md5;
+    private final EntityIds ids = new EntityIds();
 
     /** Hashes of ids that are in a partition already, so that most ends need no entry. */
     private final LongSet partitioned = new LongSet();
 
     private int partitionedMax = PARTITIONED_MAX;
+
+    /**
+     * A direct-mapped cache before {@link #partitioned}, where each lookup misses the CPU's caches.
+     * An entry is a tag and a bitmap for 64 consecutive hashes, as numbered nodes have them.
+     */
+    private final long[] recent = new long[2 * RECENT_ENTRIES];
+
     private final @Nullable DataOutputStream[] partitions = new DataOutputStream[PARTITIONS];
     private final List<GraphFile> files = new ArrayList<>();
     private final Map<String, Long> labels = new TreeMap<>();
@@ -112,14 +116,12 @@ public final class GraphSink implements AutoCloseable {
 
     public GraphSink(Path folder) throws IOException {
         this.folder = folder;
-        account.reserve((long) PARTITIONS * BUFFER_BYTES + (long) NAMES_MAX * ENTRY_BYTES);
+        account.reserve(
+                (long) PARTITIONS * BUFFER_BYTES
+                        + (long) NAMES_MAX * ENTRY_BYTES
+                        + (long) Long.BYTES * recent.length);
         nodeRows = new RowSpool(folder.resolve("nodes"), true);
         relationshipRows = new RowSpool(folder.resolve("relationships"), false);
-        try {
-            md5 = MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Begins a file, whose current line is the place of what follows. */
@@ -156,7 +158,7 @@ public final class GraphSink implements AutoCloseable {
             Map<String, ? extends @Nullable Object> properties) {
         List<String> distinct = nodeLabels.stream().distinct().toList();
         add(Kind.NODE, id, distinct, stored(distinct, properties));
-        var _ = isNew(uuid(id));
+        var _ = isNew(ids.node(id));
     }
 
     /** Adds a value to a property of a node. Several make a list, and so does a list of one. */
@@ -181,7 +183,7 @@ public final class GraphSink implements AutoCloseable {
     private UUID end(String id) {
         // An id with an unpaired surrogate has the UUID of another one.
         requireValid(id);
-        UUID uuid = uuid(id);
+        UUID uuid = ids.node(id);
         if (isNew(uuid)) {
             add(Kind.END, id, List.of(), NONE);
         }
@@ -191,6 +193,15 @@ public final class GraphSink implements AutoCloseable {
     /** Whether the id may be in no partition yet. The caller adds it to one. */
     private boolean isNew(UUID id) {
         long hash = id.getMostSignificantBits() ^ id.getLeastSignificantBits();
+        long tag = hash >>> 6;
+        long bit = 1L << (hash & 63);
+        int entry = 2 * (int) (tag % RECENT_ENTRIES);
+        long bitmap = recent[entry] == tag ? recent[entry + 1] : 0;
+        if ((bitmap & bit) != 0) {
+            return false;
+        }
+        recent[entry] = tag;
+        recent[entry + 1] = bitmap | bit;
         if (partitioned.size() >= partitionedMax) {
             return !partitioned.contains(hash);
         }
@@ -216,6 +227,9 @@ public final class GraphSink implements AutoCloseable {
                 .ifPresent(problem -> {
                     throw new IllegalArgumentException(problem);
                 });
+        if (properties.isEmpty()) {
+            return NONE;
+        }
         var values = new HashMap<String, Object>();
         properties.forEach((name, value) -> {
             if (value != null) {
@@ -229,14 +243,6 @@ public final class GraphSink implements AutoCloseable {
                             .formatted(PROPERTY_BYTES_MAX));
         }
         return stored;
-    }
-
-    /** A name-based UUID of version 3 (RFC 9562, section 5.3). */
-    private UUID uuid(String id) {
-        var hash = ByteBuffer.wrap(md5.digest(id.getBytes(StandardCharsets.UTF_8)));
-        return new UUID(
-                (hash.getLong() & ~0xF000L) | 0x3000L,
-                (hash.getLong() & (-1L >>> 2)) | Long.MIN_VALUE);
     }
 
     private Path partition(int number) {
@@ -409,9 +415,9 @@ public final class GraphSink implements AutoCloseable {
                 GraphSink.this.write(
                         entry.file(),
                         entry.line(),
-                        uuid(entry.id()),
+                        ids.node(entry.id()),
                         entry.names().getFirst(),
-                        uuid(entry.names().getLast()),
+                        ids.node(entry.names().getLast()),
                         NONE);
             }
         }
@@ -432,7 +438,11 @@ public final class GraphSink implements AutoCloseable {
             nodes++;
             try {
                 nodeRows.add(
-                        entry.file(), entry.line(), List.of(uuid(entry.id())), names, properties);
+                        entry.file(),
+                        entry.line(),
+                        List.of(ids.node(entry.id())),
+                        names,
+                        properties);
             } catch (IOException e) {
                 throw failed(e);
             }
@@ -447,7 +457,7 @@ public final class GraphSink implements AutoCloseable {
     private void write(int file, long line, UUID from, String type, UUID to, byte[] properties) {
         count(types, type);
         ConvertedBytes.check();
-        UUID id = uuid(scoped("\0relationship", relationships++));
+        UUID id = ids.relationship(relationships++);
         try {
             relationshipRows.add(file, line, List.of(id, from, to), List.of(type), properties);
         } catch (IOException e) {

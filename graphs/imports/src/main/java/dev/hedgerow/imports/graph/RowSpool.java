@@ -10,8 +10,6 @@ import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.ValueType;
-import dev.hedgerow.schema.Values;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -39,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class RowSpool implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int UUID_BYTES = 16;
+
+    /** The memory of properties, beside their stored form. */
+    private static final int PROPERTIES_BYTES = 32;
 
     private final Path path;
     private final boolean isOfNodes;
@@ -152,7 +153,8 @@ final class RowSpool implements AutoCloseable {
                 }
                 List<String> all = names(next);
                 names.add(isOfNodes ? all : all.getFirst());
-                properties.add(properties(bytes(next, next.remaining())));
+                int length = next.remaining();
+                properties.addObject(properties(bytes(next, length)), PROPERTIES_BYTES + length);
                 peeked = null;
             }
             return Optional.of(
@@ -218,10 +220,8 @@ final class RowSpool implements AutoCloseable {
         }
     }
 
-    /** Decodes properties; no bytes are none. */
+    /** The properties with this stored form; no bytes are none. */
     static OpenValues.ByName properties(byte[] encoded) {
-        return encoded.length == 0
-                ? OpenValues.ByName.EMPTY
-                : (OpenValues.ByName) Values.decode(new ValueType.OpenMap(), encoded);
+        return encoded.length == 0 ? OpenValues.ByName.EMPTY : new OpenValues.Encoded(encoded);
     }
 }

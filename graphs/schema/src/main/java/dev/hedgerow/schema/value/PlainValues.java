@@ -4,6 +4,7 @@ import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RawVector.Kind;
 import dev.hedgerow.files.RealList;
 import dev.hedgerow.files.Utf8Literals;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.store.TupleWriter;
 import java.time.LocalDate;
@@ -28,6 +29,11 @@ final class PlainValues {
 
     /** Appends the element of a value, or returns false. */
     static boolean write(ValueType type, RawVector raw, int row, TupleWriter out) {
+        if (type instanceof ValueType.OpenMap
+                && raw.raw(row) instanceof OpenValues.Encoded encoded) {
+            encoded.copy(out);
+            return true;
+        }
         if (type instanceof ValueType.VectorOf vector) {
             float[] components =
                     raw.kind(row) != Kind.TEXT

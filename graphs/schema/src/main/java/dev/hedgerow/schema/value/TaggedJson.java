@@ -84,7 +84,8 @@ public final class TaggedJson {
     /** Parses all properties of an entity. CSV has them as JSON text. A null is no property. */
     static ParseResult properties(Object raw) {
         if (raw instanceof OpenValues.ByName stored) {
-            return new ParseResult.Good(stored);
+            return new ParseResult.Good(
+                    stored instanceof OpenValues.Encoded ? stored.decoded() : stored);
         }
         Object tree =
                 raw instanceof String text

@@ -230,8 +230,11 @@ final class MemoryTools {
         if (links > 0) {
             more.add("at least %d more links".formatted(links));
         }
-        return Optional.of(String.join(" and ", more) + ": ask more narrowly, or raise `limit`")
-                .filter(_ -> !more.isEmpty());
+        String advice =
+                call.optional("query").isPresent()
+                        ? "if none of these answers, try other words or `about`, or raise `limit`"
+                        : "ask more narrowly, or raise `limit`";
+        return Optional.of(String.join(" and ", more) + ": " + advice).filter(_ -> !more.isEmpty());
     }
 
     private static long count(Map<String, Object> response, String name) {

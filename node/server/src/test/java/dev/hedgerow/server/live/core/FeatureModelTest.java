@@ -144,6 +144,8 @@ final class FeatureModelTest {
                                     this::searchByMeaning,
                                     this::remember,
                                     this::project,
+                                    () -> load(false),
+                                    () -> load(isOpen),
                                     this::hibernate,
                                     this::restoreBackup,
                                     this::move));
@@ -255,11 +257,34 @@ final class FeatureModelTest {
                                             .formatted(change, match);
                             default -> change + " RETURN elementId(p)";
                         });
-        String key = isOpen ? written.at("/rows/0/0").asString() : k;
-        known.computeIfAbsent(k, _ -> new ArrayList<>(List.of(key)))
-                .addAll(List.of(next.mail(), next.name()));
+        note(k, written, next);
         people.put(k, next);
         return written.get("commit").asString();
+    }
+
+    private void note(String k, JsonNode elementId, Person person) {
+        String key = isOpen ? elementId.at("/rows/0/0").asString() : k;
+        known.computeIfAbsent(k, _ -> new ArrayList<>(List.of(key)))
+                .addAll(List.of(person.mail(), person.name()));
+    }
+
+    /** A table, or the snapshot of a graph, changes one person and adds one. A sync drops one. */
+    private void load(boolean isSnapshot) {
+        boolean syncs = random.nextBoolean();
+        var changed = new TreeMap<String, Person>();
+        List.of(oneOf(main), "p" + serial++)
+                .forEach(k -> changed.put(k, new Person(word(), word(), serial++)));
+        if (syncs) {
+            main.remove(oneOf(main));
+        }
+        main.putAll(changed);
+        story.add("load %s, snapshot %s, sync %s".formatted(changed, isSnapshot, syncs));
+        var files = new PeopleFiles(server, syncs ? main : changed, syncs);
+        ok(isSnapshot ? files.importSnapshot("i" + serial++) : files.loadTables(isOpen));
+        changed.forEach((k, next) -> {
+            String id = "MATCH (p:P {k: '%s'}) RETURN elementId(p)".formatted(k);
+            note(k, run(head(SHOP), id), next);
+        });
     }
 
     /** Both branches write, and the review is merged unless it fails the check. */
