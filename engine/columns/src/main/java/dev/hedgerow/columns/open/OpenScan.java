@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a view of an open graph into tables. */
 public final class OpenScan {
@@ -31,9 +30,6 @@ public final class OpenScan {
     private final List<OpenTable> finished = new ArrayList<>();
 
     private long finishedBytes;
-    private final @Nullable UUID[] lastIds = new UUID[2];
-    private final int[] lastRows = new int[2];
-    private long ends;
 
     /** What was left in memory when the chunks last moved to the file. */
     private long unmovedBytes;
@@ -86,16 +82,6 @@ public final class OpenScan {
 
     /** The row of the node at an end of a relationship. */
     private int node(UUID id) {
-        // Ends alternate, and consecutive relationships mostly have one source.
-        int end = (int) (ends++ % 2);
-        if (!id.equals(lastIds[end])) {
-            lastRows[end] = find(id);
-            lastIds[end] = id;
-        }
-        return lastRows[end];
-    }
-
-    private int find(UUID id) {
         OpenTable nodes = finished.getFirst();
         int only = nodes.index().onlyRow((int) nodes.hash(id));
         int row = only >= 0 ? only : nodes.find(id);
