@@ -5,7 +5,8 @@ from __future__ import annotations
 import os
 import re
 import tempfile
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -36,14 +37,45 @@ _Client = TypeVar("_Client", bound="Client")
 
 
 _NOT_CSV = re.compile(r"\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz|\.zst)?$", re.IGNORECASE)
+_DOCUMENT = re.compile(
+    r"(?i)(?!.*\.(csv|tsv|jsonl?|parquet)(\.gz|\.zst)?$)"
+    r"(.*readme.*|(licen[cs]e|copying|citation)(\..*)?)"
+)
+
+
+def _choices(
+    files: Mapping[str, str],
+    refs: Mapping[str, Mapping[str, str | None]] | None,
+    keys: Mapping[str, str | Sequence[str]] | None,
+    edges: Mapping[str, tuple[str, str]] | None,
+    nodes: Collection[str],
+) -> dict[str, dict[str, Any]]:
+    """The decisions of an import by file. ``files`` has the name of that for each table."""
+    choices: dict[str, dict[str, Any]] = defaultdict(dict)
+
+    def of(table: str) -> dict[str, Any]:
+        if table not in files:
+            message = f"The import has no table {table!r}"
+            raise InvalidRequestError(message, code="invalid_request", fix=f"name one of {[*files]}")
+        return choices[files[table]]
+
+    for table, targets in (refs or {}).items():
+        of(table)["columns"] = {name: {"refersTo": to or ""} for name, to in targets.items()}
+    for table, key in (keys or {}).items():
+        of(table)["key"] = [key] if isinstance(key, str) else list(key)
+    for table, ends in (edges or {}).items():
+        of(table)["ends"] = list(ends)
+    for table in [nodes] if isinstance(nodes, str) else nodes:
+        of(table)["node"] = True
+    return choices
 
 
 def _files_in(given: Path) -> list[Path]:
-    """A file, or those of a directory and its subdirectories that are not hidden."""
+    """A file, or those of a directory and its subdirectories, but no hidden files or documents."""
     if not given.is_dir():
         return [given]
     found = [*given.glob("[!._]*"), *given.glob("[!._]*/[!._]*")]
-    return sorted(each for each in found if each.is_file())
+    return sorted(each for each in found if each.is_file() and not _DOCUMENT.fullmatch(each.name))
 
 
 class Client:
@@ -187,6 +219,10 @@ class Client:
         name: str,
         frames: Mapping[str, Frame],
         *,
+        refs: Mapping[str, Mapping[str, str | None]] | None = None,
+        keys: Mapping[str, str | Sequence[str]] | None = None,
+        edges: Mapping[str, tuple[str, str]] | None = None,
+        nodes: Collection[str] = (),
         message: str | None = None,
         progress: bool | None = None,
     ) -> Import:
@@ -194,7 +230,20 @@ class Client:
 
         The node infers types, keys and relationships from the names of the frames and from their
         values. If the graph exists, the rows go to a new branch with a review.
+
+        Args:
+            name: Of the graph.
+            frames: By the name of their table.
+            refs: By table and column, what the values refer to: a table, ``table.column``, or
+                ``None`` for nothing. A new type, such as ``Team``, gets a node for each value.
+                ``[Team]`` splits strings such as ``"Reds, Blues"``.
+            keys: By table, the columns that identify a row.
+            edges: The tables whose rows are relationships, with the columns of source and target.
+            nodes: The tables whose rows are nodes, also if each connects two others.
+            message: The message of the commit.
+            progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
         """
+        choices = _choices({each: f"{each}.jsonl" for each in frames}, refs, keys, edges, nodes)
 
         def contents() -> Iterator[tuple[str, IO[bytes]]]:
             for table, data in frames.items():
@@ -202,20 +251,25 @@ class Client:
                     write_records(table, data, file)
                     yield f"{table}.jsonl", file
 
-        return self._import(name, contents(), message or "Import frames", progress, {})
+        return self._import(name, contents(), message or "Import frames", progress, choices)
 
     def import_files(
         self,
         name: str,
         *files: str | os.PathLike[str],
+        refs: Mapping[str, Mapping[str, str | None]] | None = None,
+        keys: Mapping[str, str | Sequence[str]] | None = None,
+        edges: Mapping[str, tuple[str, str]] | None = None,
+        nodes: Collection[str] = (),
         separator: str | None = None,
         message: str | None = None,
         progress: bool | None = None,
     ) -> Import:
         """Makes a graph of files, directories or ZIP archives, as ``hedgerow import`` does.
 
-        Tables are treated as by :meth:`import_frames`. Files that describe a graph, such as GML,
-        an edge list or a Cypher script, become a new open graph, or a review of one that exists.
+        Tables are treated as by :meth:`import_frames`, whose choices take the names of the files.
+        Files that describe a graph, such as GML, an edge list or a Cypher script, become a new
+        open graph, or a review of one that exists.
         ``separator`` is that of the fields in CSV files; by default, their first line shows it.
         """
         paths = [each for file in files for each in _files_in(Path(file))]
@@ -224,22 +278,23 @@ class Client:
                 "An import needs files, each with a name of its own", code="invalid_request"
             )
 
-        dialects = {
-            each.name: {"separator": separator}
-            for each in paths
-            if separator is not None and not _NOT_CSV.search(each.name)
-        }
-        if separator is not None and not dialects:
-            raise InvalidRequestError(
-                "A separator is for CSV files, and there is none", code="invalid_request"
-            )
+        names = {each.name: each.name for each in paths}
+        choices = _choices({each.stem: each.name for each in paths} | names, refs, keys, edges, nodes)
+        if separator is not None:
+            texts = [each for each in names if not _NOT_CSV.search(each)]
+            if not texts:
+                raise InvalidRequestError(
+                    "A separator is for CSV files, and there is none", code="invalid_request"
+                )
+            for text in texts:
+                choices[text]["separator"] = separator
 
         def contents() -> Iterator[tuple[str, IO[bytes]]]:
             for each in paths:
                 with each.open("rb") as file:
                     yield each.name, file
 
-        return self._import(name, contents(), message or "Import files", progress, dialects)
+        return self._import(name, contents(), message or "Import files", progress, choices)
 
     def _import(
         self,
@@ -247,7 +302,7 @@ class Client:
         files: Iterator[tuple[str, IO[bytes]]],
         message: str,
         progress: bool | None,
-        dialects: Mapping[str, Mapping[str, str]],
+        by_file: Mapping[str, Mapping[str, Any]],
     ) -> Import:
         try:
             self.graph(name).info()
@@ -260,7 +315,7 @@ class Client:
             for file, content in files:
                 part = path("files", file).removeprefix("/v1")
                 self._transport.json(Call("PUT", address + part, choices, content=content))
-            call = Call("POST", address + "/proposal", choices, body={**choices, "files": dialects})
+            call = Call("POST", address + "/proposal", choices, body={**choices, "files": by_file})
             proposal = await_written(call, self._transport, f"read {name}", progress)
             body = {"graph": name, "create": not exists, "message": message}
             call = Call("POST", address + "/load", choices, body=body, key=new_key())

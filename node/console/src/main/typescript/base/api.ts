@@ -499,7 +499,7 @@ export interface ColumnChoice {
     type?: string;
     /** For a column with references, the type of the relationships */
     edge?: string;
-    /** The type or file whose keys the column has, `Type.column` for another unique column, or empty for none */
+    /** The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma */
     refersTo?: string;
     leftOut?: boolean;
 }
@@ -893,6 +893,8 @@ export interface FileChoice {
     node?: boolean;
     /** The columns that identify a row */
     key?: string[];
+    /** The columns of the source and the target, to make the rows relationships */
+    ends?: string[];
     columns?: Record<string, ColumnChoice>;
     /** Of a CSV file, such as `windows-1252`; UTF-8 by default */
     encoding?: string;
@@ -2454,7 +2456,7 @@ export interface Row {
 
 /** Rows that cannot be loaded as they are, and what happens to them. */
 export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "KEPT_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "KEPT_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "POSSIBLE_NODES" | "SHORT_ROW" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
     /** The names of the files */
     table: string;
     /** The column, or the columns of a key */

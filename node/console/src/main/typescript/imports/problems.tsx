@@ -48,6 +48,10 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
                 `${column} may refer to ${examples.join(" or ")}`,
                 "It stays a property, unless you choose a reference below.",
             ];
+        case "POSSIBLE_NODES":
+            return [`the values of ${column.replace(",", " and ")} could be nodes`, "They stay properties."];
+        case "SHORT_ROW":
+            return [`${plural(rows, "row")} with too few fields, ${some}`, "The missing ones are null."];
         case "UNCLEAR_DATE":
             return [
                 `${column} has dates that can begin with the day or the month`,
@@ -78,6 +82,19 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
     }
 }
 
+/** Makes the values of the offered columns nodes, in all files of their table. */
+function accepted({ table, column, type }: RowProblem, { files }: Choices): Decision {
+    const chosen = table.split(", ").map((file) => {
+        const columns = { ...files[file]?.columns };
+        column.split(",").forEach((each) => (columns[each] = { ...columns[each], refersTo: type }));
+        return [file, { ...files[file], columns }] as const;
+    });
+    return {
+        text: `Make ${type.replace(/[[\]]/g, "")} nodes`,
+        choice: { files: { ...files, ...Object.fromEntries(chosen) } },
+    };
+}
+
 export function Problems({
     problems,
     choices,
@@ -96,7 +113,9 @@ export function Problems({
                     ? choices.repeated === "LAST"
                         ? { text: "Load the first row", choice: { repeated: "FIRST" } }
                         : { text: "Load the last row", choice: { repeated: "LAST" } }
-                    : other;
+                    : problem.kind === "POSSIBLE_NODES"
+                      ? accepted(problem, choices)
+                      : other;
                 return (
                     <div key={`${problem.kind} ${problem.table} ${problem.column}`}>
                         <CircleAlert className="changed" />

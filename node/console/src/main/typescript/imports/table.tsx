@@ -48,9 +48,19 @@ function Name({
     );
 }
 
+/** The name for a type of a column's values: `HomeTeam` for home_team. */
+const typeFor = (column: string): string =>
+    column
+        .split(/[^\p{L}\p{Nd}]+/u)
+        .map((word) => word.charAt(0).toUpperCase() + word.slice(1))
+        .join("")
+        .replace(/^(?!\p{Lu})/u, "Value")
+        .slice(0, 56);
+
 function Column({
     table,
     targets,
+    values,
     column,
     known,
     choice,
@@ -61,6 +71,8 @@ function Column({
     column: string;
     /** What a column can refer to: node types, and their columns. */
     targets: string[];
+    /** The types that other columns make of their values. */
+    values: string[];
     /** The type of the rows, if a graph has it. Its types and keys stay. */
     known: NodeType | undefined;
     choice: ColumnChoice;
@@ -73,6 +85,7 @@ function Column({
     const isKey = property !== undefined && table.key.includes(property.property);
     const target = choice.refersTo ?? reference?.target ?? "";
     const isLeftOut = choice.leftOut ?? false;
+    const isNew = (type: string) => type !== "" && !targets.includes(type);
     return (
         <th scope="col" className={isLeftOut ? "left-out" : ""}>
             <fieldset disabled={table.declared}>
@@ -102,7 +115,22 @@ function Column({
                         ) : (
                             <span className="muted">{reference === table.references[0] ? "from" : "to"}</span>
                         )}{" "}
-                        <ArrowRight aria-label="to" /> <b>{reference.target}</b>
+                        <ArrowRight aria-label="to" />{" "}
+                        {isNew(reference.target) && !table.declared ? (
+                            <Name
+                                of="type"
+                                label={`Node type of ${column}`}
+                                value={reference.target}
+                                onChange={(type) =>
+                                    choose({
+                                        ...choice,
+                                        refersTo: target.startsWith("[") ? `[${typeFor(type)}]` : typeFor(type),
+                                    })
+                                }
+                            />
+                        ) : (
+                            <b>{reference.target}</b>
+                        )}
                     </p>
                 )}
                 {!isLeftOut && property && (
@@ -138,7 +166,7 @@ function Column({
                         </span>
                     </p>
                 )}
-                {!isLeftOut && !table.declared && !(known && (reference || table.ends.length > 0)) && (
+                {!isLeftOut && !table.declared && !(known && table.ends.length > 0) && (
                     <p>
                         <select
                             className="refers"
@@ -146,9 +174,24 @@ function Column({
                             value={target}
                             onChange={(event) => choose({ ...choice, refersTo: event.target.value })}
                         >
-                            {[...new Set(["", target, ...targets])].map((each) => (
+                            {[
+                                ...new Set([
+                                    "",
+                                    target,
+                                    ...targets,
+                                    ...values,
+                                    typeFor(column),
+                                    `[${typeFor(column)}]`,
+                                ]),
+                            ].map((each) => (
                                 <option key={each} value={each}>
-                                    {each ? `refers to ${each}` : "no reference"}
+                                    {isNew(each)
+                                        ? each.startsWith("[")
+                                            ? `lists of ${each.slice(1, -1)} nodes`
+                                            : `values are ${each} nodes`
+                                        : each
+                                          ? `refers to ${each}`
+                                          : "no reference"}
                                 </option>
                             ))}
                         </select>
@@ -179,6 +222,20 @@ export function TableCard({
     const columns = Object.keys(rows[0] ?? {});
     const isEdge = table.ends.length > 0;
     const key = table.columns.filter((each) => table.key.includes(each.property)).map((each) => each.name);
+    const ends = [...new Set([...table.references.map((each) => each.column), ...columns])].slice(0, 2);
+    /** A relationship refers to nothing but its ends. */
+    const connect = (chosen: string[]) =>
+        choose({
+            ...choice,
+            node: false,
+            ends: chosen,
+            columns: Object.fromEntries(
+                Object.entries(choice.columns ?? {}).map(([name, { refersTo, ...rest }]) => [
+                    name,
+                    refersTo && chosen.includes(name) ? { ...rest, refersTo } : rest,
+                ]),
+            ),
+        });
     return (
         <section className="card import-table" aria-label={table.type}>
             <header>
@@ -194,17 +251,36 @@ export function TableCard({
                         />
                     )}
                 </TypeName>
-                {(isEdge || choice.node) && !known && !table.declared && (
+                {columns.length > 1 && !known && !table.declared && (
                     <Segments
                         label="Rows are"
                         value={isEdge ? "edge" : "node"}
-                        onChange={(value) => choose({ ...choice, node: value === "node" })}
+                        onChange={(value) =>
+                            value === "node" ? choose({ ...choice, node: true, ends: [] }) : connect(ends)
+                        }
                         options={[
                             { value: "edge", icon: null, text: "Relationships" },
                             { value: "node", icon: null, text: "Nodes" },
                         ]}
                     />
                 )}
+                {isEdge &&
+                    !known &&
+                    !table.declared &&
+                    ends.map((end, index) => (
+                        <select
+                            key={index}
+                            aria-label={index === 0 ? "Source column" : "Target column"}
+                            value={end}
+                            onChange={({ target: { value } }) =>
+                                connect(ends.map((each, at) => (at === index ? value : each === value ? end : each)))
+                            }
+                        >
+                            {columns.map((column) => (
+                                <option key={column}>{column}</option>
+                            ))}
+                        </select>
+                    ))}
                 {isEdge && <span className="muted">{table.ends.join(" → ")}</span>}
                 <span className="space" />
                 <span className="muted">
@@ -221,6 +297,7 @@ export function TableCard({
                                     table={table}
                                     column={column}
                                     targets={targets}
+                                    values={table.references.map((each) => each.target)}
                                     known={known}
                                     choice={choice.columns?.[column] ?? {}}
                                     choose={(next) =>

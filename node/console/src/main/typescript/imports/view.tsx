@@ -151,6 +151,11 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         ),
     ];
 
+    const referenced = proposal?.tables.flatMap((each) => each.references) ?? [];
+    // A type without a file has no other nodes than the created ones.
+    const problems =
+        proposal?.problems.filter((each) => each.kind !== "CREATED_NODE" || targets.includes(each.type)) ?? [];
+
     const load = async () => {
         setLoading(true);
         const target = graph === undefined ? { graph: name, create: true } : { graph, create: false };
@@ -200,9 +205,12 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
             {!proposal && progress && <Placeholder lines={6} />}
             {proposal && (
                 <fieldset className="import" disabled={loading}>
-                    {proposal.problems.length > 0 && (
+                    {!proposal.graph && graph === undefined && referenced.length === 0 && (
+                        <p>The proposal has no relationship. Choose below which columns refer to nodes.</p>
+                    )}
+                    {problems.length > 0 && (
                         <Problems
-                            problems={proposal.problems}
+                            problems={problems}
                             choices={choices}
                             choose={(choice) => setChoices({ ...choices, ...choice })}
                         />

@@ -81,6 +81,7 @@ public final class Import {
      * @param type the type of the rows
      * @param node whether the rows are nodes, also if each only connects two others
      * @param key the columns that identify a row
+     * @param ends the columns of the source and the target, to make the rows relationships
      * @param encoding of a CSV file, such as {@code windows-1252}; UTF-8 by default
      * @param separator of the fields of a CSV file: one character, or {@code tab}; by default, the
      *     first line shows it
@@ -94,6 +95,7 @@ public final class Import {
             Optional<String> type,
             Optional<Boolean> node,
             Optional<List<String>> key,
+            Optional<List<String>> ends,
             Optional<Map<String, ColumnChoice>> columns,
             Optional<String> encoding,
             Optional<String> separator,
@@ -104,6 +106,7 @@ public final class Import {
         /** The choice of a separator, and of nothing else. */
         public static FileChoice separatedBy(String separator) {
             return new FileChoice(
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
@@ -124,7 +127,9 @@ public final class Import {
      * @param type its type in the schema language
      * @param edge for a column with references, the type of the relationships
      * @param refersTo the type or file whose keys the column has, {@code Type.column} for another
-     *     unique column, or empty for none
+     *     unique column, or empty for none. A new name with a capital letter makes nodes of the
+     *     values. Brackets, as in {@code [Person]}, split each string at a bar, a semicolon or a
+     *     comma
      */
     public record ColumnChoice(
             Optional<String> name,

@@ -416,7 +416,12 @@ final class ImportResource {
 
     private static void checkArchive(String name, FileChoice choice) {
         if (ZipArchive.isArchive(name)
-                && Stream.of(choice.type(), choice.node(), choice.key(), choice.columns())
+                && Stream.of(
+                                choice.type(),
+                                choice.node(),
+                                choice.key(),
+                                choice.ends(),
+                                choice.columns())
                         .anyMatch(Optional::isPresent)) {
             throw Call.invalid(
                     "%s is an archive: choose type, key and columns by the name of a file in it"
@@ -461,7 +466,8 @@ final class ImportResource {
                 leftOut,
                 ValueMap.setOf(all.nulls().orElse(List.of())),
                 all.decimalMark().map(mark -> mark == Import.DecimalMark.COMMA ? ',' : '.'),
-                table.withReferences(references),
+                table.withReferences(references)
+                        .withEnds(choice.flatMap(FileChoice::ends).orElse(List.of())),
                 dialect(choice),
                 progress);
     }

@@ -287,16 +287,10 @@ record OpenImport(Schema schema, Map<String, String> by) {
         return knownKey(label)
                 .or(() -> uniqueKey(schema, label))
                 .filter(_ -> own.key().isEmpty())
+                .filter(key -> file.columns().contains(file.targets().getOrDefault(key, key)))
                 .map(key ->
                         file.with(
-                                new TableChoice(
-                                        own.type(),
-                                        own.isNode(),
-                                        List.of(file.targets().getOrDefault(key, key)),
-                                        own.types(),
-                                        own.edges(),
-                                        own.references(),
-                                        own.isDeclared()),
+                                own.withKey(List.of(file.targets().getOrDefault(key, key))),
                                 file.dialect()))
                 .orElse(file);
     }

@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,8 @@ public final class Csv {
      * @param columns present if the file has no header; an empty list means {@code column_1} and so
      *     on
      * @param separator empty if the first line shows it
+     * @param shortRows present to read the file as a spreadsheet: records without any value are
+     *     skipped, and those with too few fields end in nulls. It gets the lines of the latter
      */
     public static RowSource of(
             CsvLayout mapping,
@@ -55,13 +58,15 @@ public final class Csv {
             OptionalLong bytesTotal,
             Charset encoding,
             Optional<Character> separator,
-            Optional<List<String>> columns) {
+            Optional<List<String>> columns,
+            Optional<LongConsumer> shortRows) {
         return new CsvSource(
                 mapping,
                 new Input(stream, mapping.file().toString(), bytesTotal),
                 encoding,
                 separator,
-                columns);
+                columns,
+                shortRows);
     }
 
     /**

@@ -281,6 +281,9 @@ final class CellValue {
 
     /** The values of a cell that name nodes: the elements of a list, or the cell itself. */
     static List<?> references(ColumnProfile column, @Nullable Object cell) {
+        if (cell instanceof String text && column.shapes().separator().isPresent()) {
+            return ShapeProfile.split(text, column.shapes().separator().get());
+        }
         List<?> elements =
                 cell instanceof List<?> || column.shapes().areLists() || "{}".equals(cell)
                         ? ShapeProfile.elements(cell)

@@ -34,22 +34,33 @@ final class ColumnNames {
     private static final String ARROW = " → ";
 
     private static final String BY = " = ";
+    private static final String SPLIT = ", split at ";
 
     private ColumnNames() {}
 
     /**
      * A column of references in a description: {@code source = title} if it has another property
-     * than the key.
+     * than the key, and {@code cast, split at ;} if its strings are lists.
      */
-    static String reference(String column, Optional<String> by) {
-        return column + by.map(BY::concat).orElse("");
+    static String reference(ColumnProfile column, Optional<String> by) {
+        return column.name()
+                + by.map(BY::concat).orElse("")
+                + column.shapes().separator().map(SPLIT::concat).orElse("");
+    }
+
+    static Optional<String> separatorOf(String reference) {
+        int at = reference.lastIndexOf(SPLIT);
+        return Optional.of(reference)
+                .filter(_ -> at >= 0)
+                .map(text -> text.substring(at + SPLIT.length()))
+                .filter(text -> !text.isEmpty());
     }
 
     /** The column of such a text, and then the property if it has one. */
     static List<String> partsOf(String reference, TableProfile table) {
         return table.column(reference).isPresent()
                 ? List.of(reference)
-                : List.of(reference.split(BY, 2));
+                : List.of(reference.split(SPLIT, 2)[0].split(BY, 2));
     }
 
     /** Column to property, each property once. */

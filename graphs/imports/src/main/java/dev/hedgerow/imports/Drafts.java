@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,10 +64,15 @@ final class Drafts {
         shorten(tables, taken);
         List<TableDraft> drafts =
                 tables.stream().filter(table -> table.rows() > 0).map(TableDraft::new).toList();
-        new ReferenceSearch(drafts, known, problems).run();
-        Optional<TableDraft> nodes = EdgeEnds.complete(drafts, known, taken);
+        List<TableDraft> all = Stream.concat(drafts.stream(), known.stream()).toList();
+        List<TableDraft> values =
+                ValueNodes.chosen(tables, name -> !name.among(all, TableDraft::names).isEmpty());
+        values.forEach(each -> each.hasOnlyValues = true);
+        List<TableDraft> others = Stream.concat(known.stream(), values.stream()).toList();
+        new ReferenceSearch(drafts, others, problems).run();
+        List<TableDraft> ends = EdgeEnds.complete(drafts, others, taken);
         drafts.forEach(Drafts::findKey);
-        return Stream.concat(nodes.stream(), drafts.stream()).toList();
+        return Stream.of(values, ends, drafts).flatMap(List::stream).toList();
     }
 
     /** With a column order_id, order_items and order_payments keep their first word. */

@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.TableDraft.Reference;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
@@ -10,6 +11,7 @@ import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * a value.
  */
 record EdgeEnds(ColumnProfile from, ColumnProfile to) {
-    private static final String NODE = "Node";
+    static final String NODE = "Node";
     private static final String KEY = "id";
     private static final Set<String> NEUTRAL = Set.of("id", "node", "vertex", "name", "key");
     private static final Map<String, Set<String>> CLEAR =
@@ -50,6 +52,13 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
     static Optional<EdgeEnds> of(TableProfile table) {
         if (table.choice().isDeclared() || table.files().isEmpty()) {
             return Optional.empty();
+        }
+        List<ColumnProfile> chosen =
+                table.choice().ends().stream()
+                        .map(name -> table.column(name).orElseThrow())
+                        .toList();
+        if (!chosen.isEmpty()) {
+            return Optional.of(new EdgeEnds(chosen.getFirst(), chosen.getLast()));
         }
         List<ColumnProfile> columns = table.columns().stream().filter(EdgeEnds::canBeEnd).toList();
         List<ColumnProfile> leading = table.columns().stream().limit(3).toList();
@@ -164,77 +173,71 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
      * @param taken the names of all types that exist
      * @return the draft of that type, if it is new
      */
-    static Optional<TableDraft> complete(
+    static List<TableDraft> complete(
             List<TableDraft> drafts, List<TableDraft> known, Set<String> taken) {
-        List<TableDraft> lone = drafts.stream().filter(EdgeEnds::isLone).toList();
         Optional<TableDraft> existing =
                 known.stream().filter(each -> each.type.equals(NODE)).findFirst();
-        Optional<TableDraft> added =
-                lone.isEmpty() || existing.isPresent()
-                        ? Optional.empty()
-                        : Optional.of(nodes(lone, drafts, taken));
-        for (TableDraft draft : drafts) {
-            draft.ends.ifPresent(ends ->
-                    ends.refer(draft, existing.or(() -> added).filter(_ -> lone.contains(draft))));
-        }
-        return added;
-    }
-
-    private static boolean isLone(TableDraft draft) {
-        return !draft.profile.choice().isNode()
-                && draft.ends.filter(ends -> ends.open(draft).size() == 2).isPresent();
-    }
-
-    /**
-     * The ends that refer to nothing, and about which the user neither has decided nor is asked.
-     */
-    private List<ColumnProfile> open(TableDraft draft) {
-        return Stream.of(from, to)
-                .filter(end ->
-                        !draft.isReference(end.name())
-                                && !draft.unclear.contains(end.name())
-                                && !draft.profile.choice().references().containsKey(end.name()))
-                .toList();
-    }
-
-    private void refer(TableDraft draft, Optional<TableDraft> nodes) {
-        List<ColumnProfile> open = open(draft);
-        Optional<Reference> other =
-                draft.references.stream().filter(each -> has(each.column().name())).findFirst();
-        for (ColumnProfile end : open) {
-            nodes.or(() -> other.filter(_ -> shareAValue(draft.profile)).map(Reference::target))
-                    .ifPresent(target ->
-                            draft.references.add(
-                                    new Reference(
-                                            end,
-                                            target,
-                                            end.values(),
-                                            0,
-                                            other.flatMap(Reference::by))));
-        }
-        // the first reference of an edge is its source, whichever column comes first
-        if (draft.references.stream().allMatch(each -> has(each.column().name()))) {
-            draft.references.sort(Comparator.comparing(each -> each.column() == to));
-        }
-    }
-
-    private static TableDraft nodes(
-            List<TableDraft> lone, List<TableDraft> drafts, Set<String> taken) {
-        var key = new ColumnProfile(KEY);
-        for (TableDraft draft : lone) {
-            EdgeEnds ends = draft.ends.orElseThrow();
-            boolean isTyped = ends.from.hasStrings() || ends.to.hasStrings();
-            draft.profile.read(
-                    ReferenceSearch.STEP,
-                    List.of(ends.from.name(), ends.to.name()),
-                    batch -> batch.values().values().forEach(cells -> key.add(cells, isTyped)));
-        }
         var names = new HashSet<>(taken);
         drafts.forEach(each -> names.add(each.type));
         String name = NODE;
         for (int i = 2; names.stream().anyMatch(name::equalsIgnoreCase); i++) {
             name = NODE + i;
         }
-        return TableDraft.known(TableProfile.known(name, key), KEY);
+        var nodes = new ValueNodes();
+        var lone = new LinkedHashMap<ColumnProfile, TableDraft>();
+        for (TableDraft draft : drafts) {
+            for (ColumnProfile end : draft.ends.map(ends -> ends.lone(draft)).orElse(List.of())) {
+                lone.put(end, draft);
+                if (existing.isEmpty()) {
+                    nodes.add(name, KEY, draft.profile, end);
+                }
+            }
+        }
+        List<TableDraft> added = nodes.drafts();
+        lone.forEach((end, draft) ->
+                draft.references.add(
+                        new Reference(
+                                end,
+                                existing.orElseGet(added::getFirst),
+                                end.values(),
+                                0,
+                                Optional.empty())));
+        // the first reference of an edge is its source, whichever column comes first
+        for (TableDraft draft : drafts) {
+            draft.ends
+                    .filter(ends ->
+                            draft.references.stream()
+                                    .allMatch(each -> ends.has(each.column().name())))
+                    .ifPresent(ends ->
+                            draft.references.sort(
+                                    Comparator.comparing(each -> each.column() == ends.to)));
+        }
+        return added;
+    }
+
+    /** Lets one end follow the other, and returns those that need the type {@code Node}. */
+    private List<ColumnProfile> lone(TableDraft draft) {
+        TableChoice choice = draft.profile.choice();
+        boolean isChosen = !choice.ends().isEmpty();
+        // Unless the rows must be edges, the user decides about an end with an offer.
+        List<ColumnProfile> open =
+                Stream.of(from, to)
+                        .filter(end ->
+                                !draft.isReference(end.name())
+                                        && !choice.references().containsKey(end.name()))
+                        .filter(end ->
+                                isChosen
+                                        || !draft.unclear.contains(end.name())
+                                        || draft.isReference((end == from ? to : from).name()))
+                        .toList();
+        Optional<Reference> other =
+                draft.references.stream().filter(each -> has(each.column().name())).findFirst();
+        if (open.size() == 1 && other.isPresent() && shareAValue(draft.profile)) {
+            ColumnProfile end = open.getFirst();
+            draft.references.add(
+                    new Reference(end, other.get().target(), end.values(), 0, other.get().by()));
+            return List.of();
+        }
+        return isChosen || (open.size() == 2 && !choice.isNode()) ? open : List.of();
     }
 }

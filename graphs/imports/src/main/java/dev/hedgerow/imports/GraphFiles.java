@@ -120,6 +120,7 @@ final class GraphFiles {
                         Optional.of(type.getFirst()),
                         isNode,
                         table.key(),
+                        List.of(),
                         table.types(),
                         Map.of(),
                         ends,

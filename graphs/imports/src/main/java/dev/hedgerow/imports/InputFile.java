@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -164,17 +165,47 @@ public record InputFile(
      * A table, and perhaps one of its columns.
      *
      * @param table the name of its file or type, also in the plural
+     * @param isList as the target of a reference: whether a cell has several values, with a
+     *     separator
      */
-    public record TableColumn(String table, Optional<String> column) {
+    public record TableColumn(String table, Optional<String> column, boolean isList) {
+        public TableColumn(String table, Optional<String> column) {
+            this(table, column, false);
+        }
+
         /** As the target of a reference: the column refers to nothing. */
         public static final TableColumn NONE = new TableColumn("", Optional.empty());
 
-        /** Parses {@code orders}, {@code orders.csv} or {@code orders.title}. */
+        /**
+         * Parses {@code orders}, {@code orders.csv} or {@code orders.title}, also in the brackets
+         * of a list.
+         */
         public static TableColumn parse(String text) {
+            if (text.matches("\\[[^\\[].*]")) {
+                TableColumn element = parse(text.substring(1, text.length() - 1));
+                return new TableColumn(element.table, element.column, true);
+            }
             int dot = text.lastIndexOf('.');
+            // A column can have dots too, after the ending of a file.
+            for (int at = dot; at > 0; at = text.lastIndexOf('.', at - 1)) {
+                if (WordNames.isFile(text.substring(0, at))) {
+                    dot = at;
+                    break;
+                }
+            }
             return dot < 0 || WordNames.isFile(text)
                     ? new TableColumn(text, Optional.empty())
                     : new TableColumn(text.substring(0, dot), Optional.of(text.substring(dot + 1)));
+        }
+
+        /** The inverse of {@link #parse}. */
+        public String text() {
+            return (isList ? "[%s]" : "%s").formatted(table + column.map("."::concat).orElse(""));
+        }
+
+        /** Whether it is written like a type, which the import creates if there is none. */
+        boolean canBeNew() {
+            return column.isEmpty() && table.matches("\\p{Lu}[\\p{L}\\p{Nd}_]{0,55}");
         }
 
         /**
@@ -188,7 +219,7 @@ public record InputFile(
             return Stream.<Predicate<String>>of(
                             table::equals,
                             name -> WordNames.type(name).equalsIgnoreCase(type),
-                            name -> ReferenceNames.names(WordNames.type(name), type))
+                            name -> !canBeNew() && ReferenceNames.names(WordNames.type(name), type))
                     .map(test ->
                             candidates.stream()
                                     .filter(each -> names.apply(each).stream().anyMatch(test))
@@ -205,6 +236,7 @@ public record InputFile(
      * @param type the name of the rows' type
      * @param isNode whether the rows are nodes, also if each of them only connects two others
      * @param key columns; empty to search a key
+     * @param ends the columns of the source and the target, if the rows are edges; else empty
      * @param types column to type in the schema language
      * @param edges column with references to the name of the edge type
      * @param references column to what its values name: the keys of a table, or another unique
@@ -215,6 +247,7 @@ public record InputFile(
             Optional<String> type,
             boolean isNode,
             List<String> key,
+            List<String> ends,
             Map<String, String> types,
             Map<String, String> edges,
             Map<String, TableColumn> references,
@@ -225,9 +258,32 @@ public record InputFile(
 
         public TableChoice {
             key = List.copyOf(key);
+            ends = List.copyOf(ends);
+            if (!ends.isEmpty()) {
+                checkEnds(isNode, ends, references);
+            }
             types = ValueMap.copyOf(types);
             edges = ValueMap.copyOf(edges);
             references = ValueMap.copyOf(references);
+        }
+
+        private static void checkEnds(
+                boolean isNode, List<String> ends, Map<String, TableColumn> references) {
+            boolean refersOnlyByEnds =
+                    references.entrySet().stream()
+                            .allMatch(each ->
+                                    ends.contains(each.getKey())
+                                                    != each.getValue().equals(TableColumn.NONE)
+                                            && !each.getValue().isList());
+            if (isNode
+                    || ends.size() != 2
+                    || ends.getFirst().equals(ends.getLast())
+                    || !refersOnlyByEnds) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "The rows cannot be edges between %s: name two different columns, which each refer to one node. Rows with more references must be nodes"
+                                .formatted(ends));
+            }
         }
 
         /** Without a decision about references. */
@@ -237,11 +293,20 @@ public record InputFile(
                 List<String> key,
                 Map<String, String> types,
                 Map<String, String> edges) {
-            this(type, isNode, key, types, edges, Map.of(), false);
+            this(type, isNode, key, List.of(), types, edges, Map.of(), false);
         }
 
         public TableChoice withReferences(Map<String, TableColumn> chosen) {
-            return new TableChoice(type, isNode, key, types, edges, chosen, isDeclared);
+            return new TableChoice(type, isNode, key, ends, types, edges, chosen, isDeclared);
+        }
+
+        public TableChoice withKey(List<String> chosen) {
+            return new TableChoice(
+                    type, isNode, chosen, ends, types, edges, references, isDeclared);
+        }
+
+        public TableChoice withEnds(List<String> chosen) {
+            return new TableChoice(type, isNode, key, chosen, types, edges, references, isDeclared);
         }
 
         /** The name of a declared type, for an edge with its ends. */
@@ -343,7 +408,7 @@ public record InputFile(
     /** The first rows, with the columns that are left out. Invalid rows are not among them. */
     public List<Map<String, @Nullable Object>> first(int rows) {
         List<Map<String, @Nullable Object>> first = new ArrayList<>();
-        try (RowSource source = open()) {
+        try (RowSource source = open(Optional.of(_ -> {}))) {
             var row = source.next();
             long characters = 0;
             while (row.isPresent() && first.size() < rows && characters < SAMPLE_CHARACTERS_MAX) {
@@ -359,7 +424,7 @@ public record InputFile(
     }
 
     /** The names of the columns in the first valid row. */
-    Set<String> columns() {
+    public Set<String> columns() {
         return first(1).stream().findFirst().map(Map::keySet).orElse(Set.of());
     }
 
@@ -376,19 +441,23 @@ public record InputFile(
                                 consumer.accept((Row) part, isBroken);
                             }
                         },
-                        (_, bytes) ->
-                                progress.read(name(), bytes, FileFormat.size(path).orElse(0)));
+                        (_, bytes) -> progress.read(name(), bytes, FileFormat.size(path).orElse(0)),
+                        Optional.empty());
     }
 
     /**
      * Like {@link #scanRows}, with batches if the format has them.
      *
      * @param reports gets the rows and bytes so far
+     * @param shortRows gets the lines of rows with too few fields, which are invalid without it
      * @return the bytes that were read
      */
-    long scan(BiConsumer<RowSource.Part, Boolean> consumer, Position reports) {
+    long scan(
+            BiConsumer<RowSource.Part, Boolean> consumer,
+            Position reports,
+            Optional<LongConsumer> shortRows) {
         boolean replacesNulls = !nulls.isEmpty() && isTyped();
-        try (RowSource source = open()) {
+        try (RowSource source = open(shortRows)) {
             long rows = 0;
             long characters = 0;
             long nextRows = ROWS_PER_REPORT;
@@ -524,9 +593,9 @@ public record InputFile(
         return choice.isDeclared() ? FileFormat.JSON_LINES : FileFormat.of(path, dialect);
     }
 
-    private RowSource open() {
+    private RowSource open(Optional<LongConsumer> shortRows) {
         return choice.isDeclared()
                 ? new BatchReader(path, name(), Optional.empty())
-                : format().open(path, nulls, dialect);
+                : format().open(path, nulls, dialect, shortRows);
     }
 }

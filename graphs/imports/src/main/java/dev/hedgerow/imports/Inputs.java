@@ -64,7 +64,7 @@ final class Inputs {
             } else {
                 var bad = new BadRows(file.path());
                 Path spool = spools(folder).resolve(Integer.toString(inputs.tables.size()));
-                inputs.tables.add(Spool.of(file, spool, bad, totals));
+                inputs.tables.add(Spool.of(file, spool, bad, totals, problems));
                 inputs.report(file, bad);
             }
         }

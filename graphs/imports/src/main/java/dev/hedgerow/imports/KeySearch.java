@@ -3,6 +3,7 @@ package dev.hedgerow.imports;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
 import java.util.ArrayList;
@@ -29,11 +30,11 @@ final class KeySearch {
                     "no",
                     "nr",
                     "number",
+                    "num",
                     "seq",
                     "sequence",
                     "position",
                     "pos",
-                    "rank",
                     "year",
                     "month",
                     "week",
@@ -48,7 +49,6 @@ final class KeySearch {
                     "order",
                     "ordering",
                     "date",
-                    "time",
                     "at",
                     "timestamp",
                     "type",
@@ -79,7 +79,7 @@ final class KeySearch {
         List<String> first =
                 draft.profile.columns().stream()
                         .takeWhile(column -> !draft.profile.hasNulls(column))
-                        .takeWhile(column -> column.isKeyable())
+                        .takeWhile(column -> column.isKeyable() && !isMeasured(column))
                         .limit(KEY_MAX)
                         .map(ColumnProfile::name)
                         .toList();
@@ -129,6 +129,14 @@ final class KeySearch {
                 .limit(COLUMNS_MAX)
                 .map(ColumnProfile::name)
                 .toList();
+    }
+
+    /** A corrected value in a key would make a second row. */
+    private boolean isMeasured(ColumnProfile column) {
+        return !column.apparentFormat().equals(Optional.of(ValueFormat.TEXT))
+                && !draft.isReference(column.name())
+                && !isPart(column)
+                && !ReferenceNames.isForeignKey(column.name());
     }
 
     private static boolean isPart(ColumnProfile column) {

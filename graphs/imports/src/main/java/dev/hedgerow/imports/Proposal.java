@@ -55,12 +55,19 @@ public final class Proposal {
                 files,
                 options,
                 folder,
-                (tables, problems) ->
-                        Schemas.parse(
-                                "proposal",
-                                SchemaText.of(
-                                        Drafts.of(tables, List.of(), Set.of(), problems),
-                                        Set.of())));
+                (tables, problems) -> {
+                    Schema schema =
+                            Schemas.parse(
+                                    "proposal",
+                                    SchemaText.of(
+                                            Drafts.of(tables, List.of(), Set.of(), problems),
+                                            Set.of()));
+                    tables.stream()
+                            .filter(table ->
+                                    schema.edges().isEmpty() && !table.choice().isDeclared())
+                            .forEach(table -> ValueNodes.offer(table, problems));
+                    return schema;
+                });
     }
 
     /**
@@ -99,6 +106,7 @@ public final class Proposal {
                         var problems = new RowProblems();
                         List<TableProfile> tables =
                                 Drafts.tables(Inputs.tables(files, folder, problems));
+                        tables.forEach(TableProfile::checkChoice);
                         return mapped(
                                 tables, schema.apply(tables, problems), options, folder, problems);
                     });
@@ -123,7 +131,7 @@ public final class Proposal {
                         .filter(table -> layouts.stream().noneMatch(m -> m.table() == table))
                         .map(TableProfile::name)
                         .toList();
-        layouts.forEach(layout -> layout.checkChoices(schema));
+        layouts.forEach(layout -> layout.checkChoices(schema, options.current().isPresent()));
         ConvertedRows rows = new RowConversion(schema, layouts, options, folder, problems).run();
         return new Proposal(withOptional(schema, rows.incomplete()), layouts, unused, rows, folder);
     }

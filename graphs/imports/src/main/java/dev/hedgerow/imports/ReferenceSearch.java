@@ -9,22 +9,25 @@ import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
+import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the columns whose values are keys of other tables. Names count as much as values, because
- * every column of small numbers is contained in the keys 1, 2, 3.
+ * Finds the columns whose values are keys of other tables. Integers need a name that says so,
+ * because every column of small numbers is contained in the keys 1, 2, 3. What is uncertain stays a
+ * property, and is offered.
  */
 final class ReferenceSearch {
     /** The name of its passes in the progress. */
@@ -34,6 +37,31 @@ final class ReferenceSearch {
     private static final double SHARE_WITH_NAME = 0.5;
 
     private static final double SHARE_WITHOUT_NAME = 0.9;
+
+    /** A column with fewer different values is a flag, unless its name says otherwise. */
+    private static final int VALUES_MIN = 3;
+
+    /** Why a column may refer to a table, the weakest reason first. */
+    private enum Evidence {
+        /** The reference is only offered. */
+        HINT,
+        /** The values are strings, and keys of the same table. */
+        OWN_VALUES,
+        /** The values are strings. */
+        VALUES,
+        /** The column is an end in a list of edges. */
+        END,
+        /** As in parent_id. */
+        SELF,
+        /** As in billing_customer_id. */
+        TYPE_NAME,
+        /** The column has the name of the table's key. */
+        KEY_NAME;
+
+        boolean isName() {
+            return compareTo(SELF) >= 0;
+        }
+    }
 
     private final List<TableDraft> drafts;
     private final List<TableDraft> targets;
@@ -48,7 +76,10 @@ final class ReferenceSearch {
     ReferenceSearch(List<TableDraft> drafts, List<TableDraft> known, RowProblems problems) {
         this.problems = problems;
         this.drafts = drafts;
-        this.targets = Stream.concat(drafts.stream(), known.stream()).toList();
+        this.targets =
+                Stream.concat(drafts.stream(), known.stream())
+                        .filter(each -> each.profile.choice().ends().isEmpty())
+                        .toList();
     }
 
     void run() {
@@ -80,25 +111,28 @@ final class ReferenceSearch {
         TableChoice choice = draft.profile.choice();
         List<Candidate> candidates = new ArrayList<>();
         for (ColumnProfile column : draft.profile.columns()) {
-            if (!choice.isDeclared() && !choice.references().containsKey(column.name())) {
+            if (!choice.isDeclared()
+                    && !choice.references().containsKey(column.name())
+                    && (choice.ends().isEmpty() || draft.isEnd(column.name()))) {
                 for (TableDraft target : targets) {
-                    candidate(draft, column, target)
-                            .or(() -> foreignKey(draft, column, target))
-                            .ifPresent(candidates::add);
-                    candidates.addAll(uniqueColumns(draft, column, target));
+                    candidates.addAll(candidates(draft, column, target));
                 }
             }
         }
         // a reference whose name says so beats all others, which then need no lookups
-        count(draft, candidates.stream().filter(c -> c.named).toList());
-        List<ColumnProfile> decided =
+        count(draft, candidates.stream().filter(c -> c.evidence.isName()).toList());
+        List<Candidate> decided =
                 candidates.stream()
-                        .filter(c -> c.named && c.isReference(draft))
-                        .map(c -> c.column)
+                        .filter(c -> c.evidence.isName() && c.isReference(draft))
                         .toList();
         count(
                 draft,
-                candidates.stream().filter(c -> !c.named && !decided.contains(c.column)).toList());
+                candidates.stream()
+                        .filter(c ->
+                                !c.evidence.isName()
+                                        && decided.stream()
+                                                .noneMatch(other -> other.column == c.column))
+                        .toList());
         for (ColumnProfile column : draft.profile.columns()) {
             TableColumn chosen = choice.references().get(column.name());
             if (chosen == null) {
@@ -107,6 +141,13 @@ final class ReferenceSearch {
                         column,
                         candidates.stream()
                                 .filter(c -> c.column == column && c.isReference(draft))
+                                // Beside team_id, team_name is a copy.
+                                .filter(c ->
+                                        c.evidence != Evidence.HINT
+                                                || c.by.isEmpty()
+                                                || decided.stream()
+                                                        .noneMatch(
+                                                                other -> other.target == c.target))
                                 .toList());
             } else if (!chosen.equals(TableColumn.NONE)) {
                 draft.references.add(chosen(draft, column, chosen));
@@ -152,22 +193,11 @@ final class ReferenceSearch {
                 });
     }
 
-    /** Takes the best candidate, or reports them if none is clearly meant. */
+    /** Takes the best candidate, or offers them if none is clearly meant. */
     private void decide(TableDraft draft, ColumnProfile column, List<Candidate> all) {
-        List<Candidate> keys = all.stream().filter(c -> !c.isHint && c.by.isEmpty()).toList();
-        List<Candidate> found =
-                keys.isEmpty() ? all.stream().filter(c -> !c.isHint).toList() : keys;
-        boolean isClear =
-                found.size() == 1
-                        || found.stream().anyMatch(c -> c.named)
-                        || (!keys.isEmpty() && isText(column));
-        if (isClear) {
-            Reference best =
-                    Collections.max(
-                                    found,
-                                    Comparator.comparingDouble(Candidate::order)
-                                            .thenComparing(Candidate::namesTarget))
-                            .reference();
+        List<Candidate> ranked = all.stream().sorted(Candidate.BEST_FIRST).toList();
+        if (!ranked.isEmpty() && isClear(ranked)) {
+            Reference best = ranked.getFirst().reference();
             if (column.shapes().areLists()) {
                 lists.put(best, draft);
             } else {
@@ -175,10 +205,11 @@ final class ReferenceSearch {
             }
         } else if (!all.isEmpty()) {
             draft.unclear.add(column.name());
-            // the values cover most of the smallest table
             List<String> names =
-                    all.stream()
-                            .sorted(Comparator.comparingLong(c -> c.target.profile.rows()))
+                    ranked.stream()
+                            .filter(c ->
+                                    c.similarity() == ranked.getFirst().similarity()
+                                            || c.evidence != Evidence.HINT)
                             .map(c -> c.target.type + c.by.map("."::concat).orElse(""))
                             .distinct()
                             .toList();
@@ -191,6 +222,24 @@ final class ReferenceSearch {
         }
     }
 
+    /** Values alone cannot tell two tables apart. */
+    private static boolean isClear(List<Candidate> ranked) {
+        Candidate best = ranked.getFirst();
+        return switch (best.evidence) {
+            case HINT -> false;
+            case OWN_VALUES, VALUES, END ->
+                    (best.evidence == Evidence.END || best.seen.size() >= VALUES_MIN)
+                            && ranked.stream()
+                                    .skip(1)
+                                    .noneMatch(other ->
+                                            other.evidence == best.evidence
+                                                    && other.by.isPresent() == best.by.isPresent()
+                                                    && other.matches == best.matches
+                                                    && !other.target.type.equals(best.target.type));
+            case SELF, TYPE_NAME, KEY_NAME -> true;
+        };
+    }
+
     private Reference chosen(TableDraft draft, ColumnProfile column, TableColumn chosen) {
         List<TableDraft> nodes = targets.stream().filter(ReferenceSearch::canBeTarget).toList();
         List<TableDraft> found = chosen.among(nodes, TableDraft::names);
@@ -199,8 +248,8 @@ final class ReferenceSearch {
                     draft.profile,
                     column.name(),
                     chosen,
-                    "name one of the types with a key of one column: "
-                            + nodes.stream().map(each -> each.type).distinct().toList());
+                    "name one of the types with a key of one column, %s, or a new type with a capital letter"
+                            .formatted(nodes.stream().map(each -> each.type).distinct().toList()));
         }
         TableDraft target = found.getLast();
         Optional<String> by = chosen.column().filter(name -> !target.key.contains(name));
@@ -230,130 +279,162 @@ final class ReferenceSearch {
         return column.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
     }
 
-    /** A list such as entity_ids, or a hint for a column such as support_rep_id. */
-    private static Optional<Candidate> foreignKey(
-            TableDraft draft, ColumnProfile column, TableDraft target) {
+    private List<Candidate> candidates(TableDraft draft, ColumnProfile column, TableDraft target) {
+        boolean isKeyable =
+                isText(column)
+                        || column.shapes().areLists()
+                        || column.apparentFormat().equals(Optional.of(ValueFormat.INTEGER));
         if (!canBeTarget(target)
-                || !ReferenceNames.isForeignKey(column.name())
-                || draft.key.contains(column.name())) {
+                || target.hasOnlyValues
+                || !isKeyable
+                || (isKey(draft, column) && draft.profile.isOwn(column))) {
+            return List.of();
+        }
+        var found = new ArrayList<Candidate>();
+        for (ColumnProfile other : target.profile.columns()) {
+            if (other != column && other.distinct().isPresent()) {
+                (isKey(target, other)
+                                ? evidence(draft, column, target, other)
+                                : evidenceForUnique(draft, column, target, other))
+                        .ifPresent(evidence ->
+                                found.add(new Candidate(column, target, other, evidence)));
+            }
+        }
+        return found;
+    }
+
+    private static boolean isKey(TableDraft draft, ColumnProfile column) {
+        return draft.key.equals(List.of(column.name()));
+    }
+
+    private static boolean haveOneName(ColumnProfile column, ColumnProfile other) {
+        return String.join("", WordNames.words(column.name()))
+                        .equals(String.join("", WordNames.words(other.name())))
+                && ReferenceNames.isSpecific(other.name());
+    }
+
+    private Optional<Evidence> evidence(
+            TableDraft draft, ColumnProfile column, TableDraft target, ColumnProfile key) {
+        String name = column.name();
+        String type = target.profile.shortType();
+        // In pokemon_species, color_id means pokemon_colors.
+        String family = WordNames.words(draft.profile.shortType()).getFirst();
+        boolean isNamed = draft != target && ReferenceNames.endsWith(family + "_" + name, type);
+        boolean isId = ReferenceNames.isForeignKey(name);
+        // A table of homes can have member_id as its key, which still means the members.
+        boolean isBorrowed =
+                targets.stream()
+                        .anyMatch(each ->
+                                !each.type.equals(target.type)
+                                        && canBeTarget(each)
+                                        && ReferenceNames.isKeyOf(
+                                                key.name(), each.profile.shortType()));
+        if (haveOneName(column, key) && !isBorrowed) {
+            // Many tables number their rows in a column of one name, such as row_id.
+            boolean countsRows =
+                    column.distinct().isPresent()
+                            && column.repeated() == 0
+                            && !isText(column)
+                            && !isNamed;
+            return Optional.of(countsRows ? Evidence.HINT : Evidence.KEY_NAME)
+                    .filter(_ ->
+                            !countsRows
+                                    || isKey(draft, column)
+                                    || draft.profile.rows() < Drafts.ROWS_FOR_A_KEY);
+        }
+        if (isNamed && (isId || isText(column) || draft.isEnd(name))) {
+            return Optional.of(Evidence.TYPE_NAME);
+        }
+        if (draft == target && ReferenceNames.isSelf(name, type)) {
+            return Optional.of(Evidence.SELF);
+        }
+        if (draft != target && draft.isEnd(name)) {
+            return Optional.of(
+                    isText(column) || hasTheNodes(draft, target) ? Evidence.END : Evidence.HINT);
+        }
+        if (isKey(draft, column) && (!isText(column) || draft.profile.isNamedAsKey(column))) {
             return Optional.empty();
         }
-        boolean named =
-                column.shapes().areLists()
-                        && ReferenceNames.names(column.name(), target.profile.shortType());
-        return target.profile
-                .column(target.key.getFirst())
-                .flatMap(ColumnProfile::distinct)
-                .map(keys -> new Candidate(column, target, keys, named, !named, Optional.empty()));
+        if (isText(column) && isText(key)) {
+            return Optional.of(draft == target ? Evidence.OWN_VALUES : Evidence.VALUES);
+        }
+        return Optional.of(Evidence.HINT)
+                .filter(_ ->
+                        (isId && (draft != target || ReferenceNames.similarity(name, type) > 0))
+                                || (isNamed && !name.endsWith("s"))
+                                || ReferenceNames.isRole(name));
+    }
+
+    /** Whether a table is the only one with a key that no other column of a list of edges names. */
+    private boolean hasTheNodes(TableDraft edges, TableDraft target) {
+        return target.type.matches("Node|Vertex")
+                || targets.stream()
+                        .filter(each -> each != edges && canBeTarget(each) && each.ends.isEmpty())
+                        .map(each -> each.type)
+                        .filter(type ->
+                                edges.profile.columns().stream()
+                                        .noneMatch(column ->
+                                                ReferenceNames.endsWith(column.name(), type)))
+                        .distinct()
+                        .toList()
+                        .equals(List.of(target.type));
     }
 
     /** Columns such as source and target can have the titles of rows instead of their keys. */
-    private static List<Candidate> uniqueColumns(
-            TableDraft draft, ColumnProfile column, TableDraft target) {
-        boolean isRole = ReferenceNames.isRole(column.name());
-        if (draft == target
-                || !canBeTarget(target)
-                || !isText(column)
-                || !(isRole || ReferenceNames.names(column.name(), target.profile.shortType()))) {
-            return List.of();
-        }
-        return target.profile.columns().stream()
-                .filter(other ->
-                        isText(other) && other.distinct().isPresent() && other.repeated() == 0)
-                .filter(other ->
-                        !target.key.contains(other.name())
-                                && !ReferenceNames.isRole(other.name())
-                                && !ReferenceNames.isForeignKey(other.name()))
-                .map(other ->
-                        new Candidate(
-                                column,
-                                target,
-                                other.distinct().orElseThrow(),
-                                false,
-                                !isRole,
-                                Optional.of(other.name())))
-                .toList();
-    }
-
-    private static Optional<Candidate> candidate(
-            TableDraft draft, ColumnProfile column, TableDraft target) {
-        if (target.key.size() != 1 || column.apparentFormat().isEmpty()) {
+    private static Optional<Evidence> evidenceForUnique(
+            TableDraft draft, ColumnProfile column, TableDraft target, ColumnProfile other) {
+        if (draft == target || other.repeated() > 0 || target.isEnd(other.name())) {
             return Optional.empty();
         }
-        ColumnProfile key = target.profile.column(target.key.getFirst()).orElseThrow();
-        ValueFormat format = column.apparentFormat().orElseThrow();
-        boolean own = draft.key.equals(List.of(column.name()));
-        boolean typed = format == ValueFormat.TEXT || format == ValueFormat.INTEGER;
-        if (key == column
-                || key.distinct().isEmpty()
-                || !typed
-                || (own && draft.profile.isOwn(column))) {
-            return Optional.empty();
+        boolean areTexts = isText(column) && isText(other);
+        if (areTexts && draft.isEnd(column.name())) {
+            return Optional.of(Evidence.END);
         }
-        boolean sameName =
-                key.name().equalsIgnoreCase(column.name()) && ReferenceNames.isSpecific(key.name());
-        if (format == ValueFormat.INTEGER
-                && !sameName
-                && ReferenceNames.isQuantity(column.name(), target.profile.shortType())) {
-            return Optional.empty();
-        }
-        boolean named =
-                ReferenceNames.names(column.name(), target.profile.shortType())
-                        || sameName
-                        || (draft == target && ReferenceNames.isSelf(column.name()));
-        boolean text =
-                format == ValueFormat.TEXT
-                        && key.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
-        boolean role =
-                draft != target
-                        && (ReferenceNames.isRole(column.name()) || draft.isEnd(column.name()));
-        return named || role || (text && !(own && draft.profile.isNamedAsKey(column)))
-                ? Optional.of(
-                        new Candidate(
-                                column,
-                                target,
-                                key.distinct().orElseThrow(),
-                                named,
-                                false,
-                                Optional.empty()))
-                : Optional.empty();
+        return Optional.of(Evidence.HINT)
+                .filter(_ ->
+                        areTexts
+                                ? ReferenceNames.names(column.name(), target.profile.shortType())
+                                        || other.name().matches("(?i).*(name|title)")
+                                : haveOneName(column, other)
+                                        && ReferenceNames.isForeignKey(column.name()))
+                .filter(_ -> column.distinct().isEmpty() || column.repeated() > 0);
     }
 
     /** A column and a table whose keys its values may be. */
     private static final class Candidate {
+        /** The values cover most of the smallest table. */
+        static final Comparator<Candidate> BEST_FIRST =
+                Comparator.<Candidate, Evidence>comparing(each -> each.evidence)
+                        .thenComparing(each -> each.by.isEmpty())
+                        .thenComparing(Candidate::similarity)
+                        .thenComparing(each ->
+                                ReferenceNames.endsWith(
+                                        each.column.name(), each.target.profile.shortType()))
+                        .thenComparing(each -> each.matches)
+                        .reversed()
+                        .thenComparing(each -> each.target.profile.rows());
+
         private final ColumnProfile column;
         private final TableDraft target;
         private final LongSet keys;
-        private final boolean named;
-
-        /** Whether it is only reported. */
-        private final boolean isHint;
-
+        private final Evidence evidence;
         private final Optional<String> by;
 
-        /** The hash of the first match, and whether a later one differs. */
-        private long firstMatch;
+        /** The hashes of the first few different matches. */
+        private final Set<Long> seen = new HashSet<>();
 
-        private boolean hasSeveralMatches;
         private long values;
         private long matches;
 
         /** The values that repeat the key of their own row. */
         private long copies;
 
-        Candidate(
-                ColumnProfile column,
-                TableDraft target,
-                LongSet keys,
-                boolean named,
-                boolean isHint,
-                Optional<String> by) {
-            this.isHint = isHint;
-            this.by = by;
+        Candidate(ColumnProfile column, TableDraft target, ColumnProfile key, Evidence evidence) {
             this.column = column;
             this.target = target;
-            this.keys = keys;
-            this.named = named;
+            this.evidence = evidence;
+            keys = key.distinct().orElseThrow();
+            by = Optional.of(key.name()).filter(_ -> !isKey(target, key));
         }
 
         void add(RawVector cells, long[] hashes) {
@@ -387,13 +468,11 @@ final class ReferenceSearch {
          * hierarchy, many roots can be their own parents. Ids of different tables can be equal.
          */
         private boolean isCopy(TableDraft draft) {
-            if (draft.isEnd(column.name()) || (named && draft != target)) {
+            if (draft.isEnd(column.name()) || (evidence.isName() && draft != target)) {
                 return false;
             }
-            boolean isLink =
-                    ReferenceNames.isSelf(column.name()) || ReferenceNames.isRole(column.name());
-            return isLink
-                    ? draft == target && copies == matches
+            return evidence == Evidence.SELF
+                    ? copies == matches
                     : (draft == target || isText(column)) && 2 * copies > matches;
         }
 
@@ -402,29 +481,29 @@ final class ReferenceSearch {
             if (!keys.contains(hash)) {
                 return false;
             }
-            firstMatch = matches++ == 0 ? hash : firstMatch;
-            hasSeveralMatches |= hash != firstMatch;
+            matches++;
+            if (seen.size() < VALUES_MIN) {
+                seen.add(hash);
+            }
             return true;
         }
 
         boolean isReference(TableDraft draft) {
-            double min = named || draft.isEnd(column.name()) ? SHARE_WITH_NAME : SHARE_WITHOUT_NAME;
-            return reference().share() >= min && (named || hasSeveralMatches) && !isCopy(draft);
+            double min =
+                    evidence.isName() || evidence == Evidence.END
+                            ? SHARE_WITH_NAME
+                            : SHARE_WITHOUT_NAME;
+            return reference().share() >= min
+                    && (evidence.isName() || seen.size() > 1)
+                    && !isCopy(draft);
+        }
+
+        long similarity() {
+            return ReferenceNames.similarity(column.name(), target.profile.shortType());
         }
 
         Reference reference() {
             return new Reference(column, target, values, matches, by);
-        }
-
-        /**
-         * Whether member_id means Member here, and not just another table whose key is member_id.
-         */
-        boolean namesTarget() {
-            return ReferenceNames.names(column.name(), target.profile.shortType());
-        }
-
-        double order() {
-            return reference().share() + (named ? 1 : 0);
         }
     }
 }

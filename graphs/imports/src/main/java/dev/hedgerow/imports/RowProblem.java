@@ -50,6 +50,13 @@ public record RowProblem(
          * which is meant.
          */
         POSSIBLE_REFERENCE,
+        /**
+         * The proposal has no relationship. The values of the column, or of two that a comma
+         * separates, could be nodes of the type in the examples.
+         */
+        POSSIBLE_NODES,
+        /** The row has fewer fields than the header, and the missing ones are null. */
+        SHORT_ROW,
         /** The dates can begin with the day or the month. They stay text. */
         UNCLEAR_DATE,
         /** The first line looks like the others, and is read as a row. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Counts problems, with the first examples of each. */
@@ -64,7 +65,39 @@ final class RowProblems {
         var entry = new Entry();
         entry.rows = column.values();
         examples.stream().limit(EXAMPLES_MAX).forEach(entry.examples::add);
-        entries.put(new Subject(kind, table.name(), column.name(), type), entry);
+        // One option serves both of station1 and station2.
+        Optional<Subject> twin =
+                entries.keySet().stream()
+                        .filter(each ->
+                                kind == RowProblem.Kind.POSSIBLE_REFERENCE
+                                        && each.kind() == kind
+                                        && each.table().equals(table.name()))
+                        .filter(each ->
+                                entries.getOrDefault(each, entry).examples.equals(entry.examples)
+                                        && entry.examples.size() == 1)
+                        .findFirst();
+        twin.ifPresent(entries::remove);
+        entries.put(
+                new Subject(
+                        kind,
+                        table.name(),
+                        twin.map(each -> each.column() + ",").orElse("") + column.name(),
+                        type),
+                entry);
+    }
+
+    /** Offers to make nodes of the values of some columns. */
+    void addOffer(TableProfile table, List<String> columns, String type) {
+        var entry = new Entry();
+        entry.rows = table.rows();
+        entry.examples.add(type);
+        entries.put(
+                new Subject(
+                        RowProblem.Kind.POSSIBLE_NODES,
+                        table.name(),
+                        String.join(",", columns),
+                        type),
+                entry);
     }
 
     /** Adds a column whose values look like numbers, but can be several ones. */

@@ -31,13 +31,38 @@ final class SchemaExtension {
     private static final String FILE = "proposal";
 
     private final Schema schema;
+
+    /** The names of all types, also of those that a correction removes. */
+    private final Set<String> taken = new HashSet<>();
+
     private final List<TableProfile> tables;
     private final RowProblems problems;
 
     SchemaExtension(Schema schema, List<TableProfile> tables, RowProblems problems) {
         this.problems = problems;
-        this.schema = schema;
+        this.schema = corrected(schema, tables);
+        Stream.concat(schema.nodes().stream(), schema.edges().stream())
+                .forEach(type -> taken.add(type.declaredName()));
         this.tables = tables;
+    }
+
+    /** The schema without the edge types of references that are now chosen otherwise. */
+    private static Schema corrected(Schema schema, List<TableProfile> tables) {
+        var edges = new ArrayList<>(schema.edges());
+        for (TableProfile table : tables) {
+            TableLayout.of(schema, table, false)
+                    .filter(layout -> !layout.isEdge())
+                    .ifPresent(layout ->
+                            table.choice()
+                                    .references()
+                                    .forEach((column, chosen) ->
+                                            layout.endOf(column)
+                                                    .filter(_ ->
+                                                            !layout.agrees(schema, column, chosen))
+                                                    .ifPresent(end -> edges.remove(end.edge()))));
+        }
+        return new Schema(
+                schema.version(), schema.nextNumber(), schema.interfaces(), schema.nodes(), edges);
     }
 
     /** The schema with all that the tables need. */
@@ -54,6 +79,12 @@ final class SchemaExtension {
         if (!unknown.isEmpty()) {
             text += "\n" + added(unknown, layouts, current);
         }
+        Schema withTables = Schemas.parse(FILE, text);
+        List<TableDraft> values =
+                ValueNodes.chosen(
+                        layouts.stream().map(TableLayout::table).toList(),
+                        name -> !TableLayout.targets(withTables, name).isEmpty());
+        text += "\n" + SchemaText.of(values, taken);
         return Schemas.parse(FILE, text + chosenEdges(Schemas.parse(FILE, text), layouts));
     }
 
@@ -61,16 +92,18 @@ final class SchemaExtension {
      * Edge types for chosen references of node types that exist. The property of such a column
      * stays.
      */
-    private static String chosenEdges(Schema extended, List<TableLayout> layouts) {
-        Set<String> taken = new HashSet<>();
+    private String chosenEdges(Schema extended, List<TableLayout> layouts) {
+        Set<String> used = new HashSet<>();
+        taken.forEach(name -> used.add(name.toLowerCase(Locale.ROOT)));
         Stream.concat(extended.nodes().stream(), extended.edges().stream())
-                .forEach(type -> taken.add(type.declaredName().toLowerCase(Locale.ROOT)));
+                .forEach(type -> used.add(type.declaredName().toLowerCase(Locale.ROOT)));
         var text = new StringBuilder();
         for (TableLayout layout : layouts) {
             for (var reference : new TreeMap<>(layout.table().choice().references()).entrySet()) {
                 String column = reference.getKey();
                 InputFile.TableColumn chosen = reference.getValue();
                 if (layout.isEdge()
+                        || layout.table().column(column).isEmpty()
                         || chosen.equals(InputFile.TableColumn.NONE)
                         || layout.endOf(column).isPresent()) {
                     continue;
@@ -81,7 +114,7 @@ final class SchemaExtension {
                             layout.table(),
                             column,
                             chosen,
-                            "name one node type with a key of one property");
+                            "name one node type with a key of one property, or a new type with a capital letter");
                 }
                 NodeType target = found.getFirst();
                 Optional<String> by =
@@ -96,8 +129,9 @@ final class SchemaExtension {
                                 layout.table(),
                                 layout.type().name(),
                                 target.name(),
-                                ColumnNames.reference(column, by),
-                                taken));
+                                ColumnNames.reference(
+                                        layout.table().column(column).orElseThrow(), by),
+                                used));
             }
         }
         return text.toString();
@@ -117,9 +151,6 @@ final class SchemaExtension {
                                                 column.name())));
             }
         }
-        Set<String> taken = new HashSet<>();
-        Stream.concat(schema.nodes().stream(), schema.edges().stream())
-                .forEach(type -> taken.add(type.declaredName()));
         return SchemaText.of(Drafts.of(unknown, known, taken, problems), taken);
     }
 
@@ -149,7 +180,14 @@ final class SchemaExtension {
         Map<String, String> names = ColumnNames.properties(layout.get().table());
         int number = type.shape().next().property();
         for (ColumnProfile column : layout.get().leftOut()) {
-            if (column.format().isPresent()) {
+            boolean refers =
+                    !layout.get()
+                            .table()
+                            .choice()
+                            .references()
+                            .getOrDefault(column.name(), InputFile.TableColumn.NONE)
+                            .equals(InputFile.TableColumn.NONE);
+            if (column.format().isPresent() && !refers) {
                 String name = names.getOrDefault(column.name(), column.name());
                 changed.add(property(name, column, number++));
             }

@@ -74,7 +74,7 @@ final class SchemaText {
 
     private static String described(Reference reference) {
         return ColumnNames.reference(
-                reference.column().name(),
+                reference.column(),
                 reference.by().map(ColumnNames.properties(reference.target().profile)::get));
     }
 

@@ -60,7 +60,7 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
     }
 
     /** Reads a file, without the columns that are left out. */
-    static Spool of(InputFile file, Path path, BadRows bad, Totals all) {
+    static Spool of(InputFile file, Path path, BadRows bad, Totals all, RowProblems problems) {
         long[] rows = {0};
         try (BatchWriter writer = ConvertedBytes.batches(path, file.name())) {
             long bytes =
@@ -92,7 +92,9 @@ record Spool(InputFile file, Path path, Spool.Totals all) {
                                                     "files",
                                                     all.rows + count,
                                                     all.bytes + read,
-                                                    all.expectedBytes));
+                                                    all.expectedBytes),
+                            Optional.of(
+                                    line -> problems.add(RowProblem.Kind.SHORT_ROW, file, line)));
             all.add(rows[0], bytes);
         }
         return new Spool(file, path, all);

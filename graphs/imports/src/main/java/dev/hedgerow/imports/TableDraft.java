@@ -43,6 +43,9 @@ final class TableDraft {
 
     boolean isReferenced;
 
+    /** Whether a choice has made this type of the values of columns. Nothing else refers to it. */
+    boolean hasOnlyValues;
+
     /** Present if the table is a list of edges. */
     final Optional<EdgeEnds> ends;
 
@@ -104,13 +107,8 @@ final class TableDraft {
         }
     }
 
-    /** Whether the key is a decision. A column that is left out or empty cannot be in it. */
     boolean hasChosenKey() {
-        List<String> chosen = profile.choice().key();
-        return !chosen.isEmpty()
-                && chosen.stream()
-                        .allMatch(name ->
-                                profile.column(name).flatMap(ColumnProfile::format).isPresent());
+        return !profile.choice().key().isEmpty();
     }
 
     /** Whether each row connects two others and is nothing else, as an order or a flight. */
@@ -119,6 +117,17 @@ final class TableDraft {
             return !profile.choice().isNode();
         }
 
+        if (!profile.choice().ends().isEmpty()) {
+            return true;
+        }
+        // A penguin with a species and an island does not connect them.
+        if (references.stream()
+                .anyMatch(r ->
+                        r.target().hasOnlyValues
+                                && references.stream()
+                                        .anyMatch(other -> other.target() != r.target()))) {
+            return false;
+        }
         return references.size() == 2
                 && !profile.choice().isNode()
                 && !isReferenced

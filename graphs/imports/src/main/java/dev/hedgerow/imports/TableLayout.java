@@ -11,12 +11,14 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** How the rows of a table become nodes or edges of a schema. */
@@ -286,6 +288,9 @@ final class TableLayout {
                     "An import cannot refer to %s, whose key is not one property: use 'hedgerow load'"
                             .formatted(target.name()));
         }
+        ColumnNames.separatorOf(described)
+                .ifPresent(separator ->
+                        table.column(column).ifPresent(each -> each.shapes().splitAt(separator)));
         return new End(
                 edge,
                 target,
@@ -356,10 +361,42 @@ final class TableLayout {
         return ends.stream().filter(end -> end.column().name().equals(column)).findFirst();
     }
 
-    /** Fails if the schema does not have the chosen references. */
-    void checkChoices(Schema schema) {
-        table.choice()
-                .references()
+    /** Whether a column refers to what is chosen, which can be nothing. */
+    boolean agrees(Schema schema, String column, InputFile.TableColumn chosen) {
+        return chosen.equals(InputFile.TableColumn.NONE)
+                ? endOf(column).isEmpty()
+                : endOf(column)
+                        .filter(end -> targets(schema, chosen).contains(end.target()))
+                        .filter(end ->
+                                chosen.isList()
+                                        == end.edge()
+                                                .description()
+                                                .flatMap(ColumnNames::separatorOf)
+                                                .isPresent())
+                        .filter(end ->
+                                chosen.column()
+                                        .map(name ->
+                                                List.of(name, WordNames.property(name))
+                                                                .contains(end.property().name())
+                                                        || ColumnNames.columnOf(
+                                                                        end.property()
+                                                                                .description())
+                                                                .equals(Optional.of(name)))
+                                        .orElse(end.by().isEmpty()))
+                        .isPresent();
+    }
+
+    /**
+     * Fails if the schema contradicts a choice.
+     *
+     * @param isStored whether a graph has the schema
+     */
+    void checkChoices(Schema schema, boolean isStored) {
+        InputFile.TableChoice choice = table.choice();
+        if (choice.isDeclared()) {
+            return;
+        }
+        choice.references()
                 .forEach((column, chosen) -> {
                     if (table.column(column).isEmpty()) {
                         throw ReferenceSearch.invalid(
@@ -371,21 +408,40 @@ final class TableLayout {
                                                 .map(ColumnProfile::name)
                                                 .toList());
                     }
-                    boolean fits =
-                            chosen.equals(InputFile.TableColumn.NONE)
-                                    ? endOf(column).isEmpty()
-                                    : endOf(column)
-                                            .filter(end ->
-                                                    targets(schema, chosen).contains(end.target()))
-                                            .isPresent();
-                    if (!fits && !table.choice().isDeclared()) {
-                        throw ReferenceSearch.invalid(
-                                table,
-                                column,
-                                chosen,
-                                "the schema of %s decides otherwise; change it, or delete its file"
-                                        .formatted(type.name()));
+                    if (!agrees(schema, column, chosen)) {
+                        throw contradiction(
+                                "another reference in '%s'".formatted(column), isStored);
                     }
                 });
+        List<String> own =
+                isEdge() ? ends.stream().map(end -> end.column().name()).toList() : List.of();
+        if (choice.isNode() ? isEdge() : !(choice.ends().isEmpty() || choice.ends().equals(own))) {
+            throw contradiction(isEdge() ? "edges between " + own : "nodes", isStored);
+        }
+        var key = new HashSet<>(own);
+        type.key()
+                .forEach(each ->
+                        key.add(
+                                Optional.ofNullable(properties.get(each))
+                                        .map(ColumnProfile::name)
+                                        .orElse(each.name())));
+        if (!choice.key().isEmpty()
+                && !key.equals(
+                        Stream.concat(own.stream(), choice.key().stream())
+                                .collect(Collectors.toSet()))) {
+            throw contradiction(
+                    "the key " + type.key().stream().map(Property::name).toList(), isStored);
+        }
+    }
+
+    private HedgerowException contradiction(String decision, boolean isStored) {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "For %s, the schema decides otherwise: %s has %s. "
+                                .formatted(table.name(), type.name(), decision)
+                        + (isStored
+                                ? "Remove %s and the edge types that use it from the schema, with 'hedgerow schema apply'. That deletes their rows, so import their files again, with these choices"
+                                        .formatted(type.name())
+                                : "Change the schema, or delete its file"));
     }
 }

@@ -8,6 +8,8 @@ import dev.hedgerow.imports.column.DecimalMark;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,8 +20,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The rows of a file with the profiles of their columns, and the column that identifies a row.
@@ -49,6 +54,7 @@ final class TableProfile {
                     "email",
                     "ref");
 
+    private static final List<String> SEPARATORS = List.of("|", ";", ",");
     private static final int NAMED_AFTER_TYPE = 100;
     private static final int NAMED_KEY = 40;
     private static final int FIRST_COLUMN = 20;
@@ -105,7 +111,43 @@ final class TableProfile {
                 .dayFirst()
                 .ifPresent(order -> columns.values().forEach(column -> column.setDayFirst(order)));
         shareDecimalMark(columns.values(), first.decimalMark());
-        return new TableProfile(type, spools, columns, rows[0]);
+        var table = new TableProfile(type, spools, columns, rows[0]);
+        first.choice()
+                .references()
+                .forEach((name, target) ->
+                        table.column(name)
+                                .filter(_ -> target.isList())
+                                .ifPresent(column ->
+                                        column.shapes().splitAt(table.separator(column))));
+        return table;
+    }
+
+    /**
+     * The separator of a column's lists. A comma comes last, because the elements can have one too.
+     */
+    String separator(ColumnProfile column) {
+        var found = new TreeSet<Integer>(List.of(SEPARATORS.size() - 1));
+        var _ =
+                readWhile(
+                        ReferenceSearch.STEP,
+                        List.of(column.name()),
+                        batch -> {
+                            RawVector cells = cells(batch, column.name());
+                            for (int i = 0; i < SEPARATORS.size(); i++) {
+                                String separator = SEPARATORS.get(i);
+                                long count =
+                                        IntStream.range(0, cells.size())
+                                                .filter(row ->
+                                                        cells.raw(row) instanceof String text
+                                                                && text.contains(separator))
+                                                .count();
+                                if (100 * count > cells.size()) {
+                                    found.add(i);
+                                }
+                            }
+                            return false;
+                        });
+        return SEPARATORS.get(found.first());
     }
 
     /** The given decimal mark, or else one that the columns agree on, decides what 1.000 is. */
@@ -157,6 +199,24 @@ final class TableProfile {
     /** What is decided about the rows. The files of a table share it. */
     TableChoice choice() {
         return files.isEmpty() ? TableChoice.NONE : files.getFirst().choice();
+    }
+
+    /** Fails unless the chosen key and ends are columns with values. */
+    void checkChoice() {
+        TableChoice choice = choice();
+        List<String> names =
+                columns().stream()
+                        .filter(each -> each.format().isPresent())
+                        .map(ColumnProfile::name)
+                        .toList();
+        for (String name : Stream.concat(choice.key().stream(), choice.ends().stream()).toList()) {
+            if (!names.contains(name) && rows > 0 && !choice.isDeclared()) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "%s has no column '%s' with values for its key or its ends: choose among %s"
+                                .formatted(name(), name, names));
+            }
+        }
     }
 
     /** The names of the files, for people. */
@@ -258,7 +318,6 @@ final class TableProfile {
 
     /** Whether the column's name is that of the table's type with a word such as id. */
     boolean isOwn(ColumnProfile column) {
-        return ReferenceNames.names(column.name(), shortType)
-                && ReferenceNames.endsAsKey(column.name());
+        return ReferenceNames.isKeyOf(column.name(), shortType);
     }
 }

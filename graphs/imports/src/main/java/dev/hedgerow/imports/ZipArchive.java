@@ -45,7 +45,8 @@ public final class ZipArchive {
 
     /** Hidden files, and the documents that come with published data. */
     private static final Pattern LEFT_OUT =
-            Pattern.compile("(?is)(.*/)?([._].*|(readme|licen[cs]e|copying|citation)(\\.[^/]*)?)");
+            Pattern.compile(
+                    "(?is)(.*/)?([._].*|(?!.*\\.(csv|tsv|json|jsonl|parquet)(\\.gz|\\.zst)?$)([^/]*readme[^/]*|(licen[cs]e|copying|citation)(\\.[^/]*)?))");
 
     private final Path archive;
     private final Runnable checkpoint;
@@ -58,6 +59,13 @@ public final class ZipArchive {
         this.checkpoint = checkpoint;
         this.bytesMax =
                 Math.min(room, Math.max(BYTES_FREE, EXPANSION_MAX * archive.toFile().length()));
+    }
+
+    /**
+     * Whether an archive or a directory stands for its files without the one at this relative path.
+     */
+    public static boolean isLeftOut(String path) {
+        return LEFT_OUT.matcher(path).matches();
     }
 
     /** Spreadsheets are ZIP archives too, so the name decides. */
@@ -106,7 +114,7 @@ public final class ZipArchive {
                             Failure.ROWS_INVALID,
                             "the name '%.100s' is no path inside it".formatted(path));
                 }
-                if (name.isEmpty() || LEFT_OUT.matcher(path).matches()) {
+                if (name.isEmpty() || isLeftOut(path)) {
                     copy(zip, OutputStream.nullOutputStream());
                 } else {
                     files.add(write(zip, folder.resolve(name), files));

@@ -11,13 +11,14 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Dialects, chosen references and other formats, down to the rows. {@link ProposalCasesTest} has
@@ -44,9 +45,17 @@ class SteeredImportTest {
     }
 
     private static InputFile ref(InputFile file, String column, String target) {
-        return file.with(
-                file.choice().withReferences(Map.of(column, InputFile.TableColumn.parse(target))),
-                file.dialect());
+        var all = new HashMap<>(file.choice().references());
+        all.put(column, InputFile.TableColumn.parse(target));
+        return file.with(file.choice().withReferences(all), file.dialect());
+    }
+
+    private static InputFile key(InputFile file, String... columns) {
+        return file.with(file.choice().withKey(List.of(columns)), file.dialect());
+    }
+
+    private static InputFile ends(InputFile file, String from, String to) {
+        return file.with(file.choice().withEnds(List.of(from, to)), file.dialect());
     }
 
     private static InputFile skip(InputFile file) {
@@ -110,8 +119,104 @@ class SteeredImportTest {
                 .hasMessageContaining("the columns are [id, shop_id]");
         assertThatThrownBy(() -> propose(shops, ref(sales, "shop_id", "towns")))
                 .hasMessageContaining("[Shop, Sale]");
-        assertThatThrownBy(() -> after(propose(shops, sales), ref(sales, "shop_id", "sales")))
-                .hasMessageContaining("decides otherwise");
+        assertThatThrownBy(() -> propose(key(sales, "shop")))
+                .hasMessageContaining("no column 'shop'");
+        assertThatThrownBy(() -> after(propose(shops, sales), key(sales, "shop_id")))
+                .hasMessageContainingAll("decides otherwise", "Remove Sale");
+        assertThatThrownBy(() -> after(propose(shops, sales), ends(sales, "id", "shop_id")))
+                .hasMessageContaining("Sale has nodes");
+        assertThatThrownBy(() -> ref(ends(sales, "id", "shop_id"), "id", ""))
+                .hasMessageContaining("cannot be edges");
+    }
+
+    @Test
+    void referenceOfAGraphIsCorrected() throws IOException {
+        InputFile sales = file("sales.csv", "id,shop_id\n7,1\n8,1\n");
+        Proposal first = propose(file("shops.csv", "id\n1\n2\n"), sales);
+
+        Proposal other = after(first, ref(sales, "shop_id", "Stall"));
+        Proposal none = after(first, ref(sales, "shop_id", ""));
+
+        assertThat(other.schema().edges())
+                .singleElement()
+                .matches(edge -> edge.to().name().equals("Stall"));
+        assertThat(rows(other)).contains("'type':'Stall'").doesNotContain("shop_id", "delete");
+        assertThat(none.schema().edges()).isEmpty();
+        assertThat(rows(none)).contains("'shop_id':1");
+    }
+
+    @Test
+    void offeredOptionMakesTeamsAndTheirMatches() throws IOException {
+        InputFile matches =
+                file(
+                        "matches.csv",
+                        "goals,away_team,home_team,city\n1,a,b,x\n2,b,c,y\n0,c,a,z\n1,a,c,x\n");
+        InputFile teams = ref(ref(matches, "home_team", "Team"), "away_team", "Team");
+
+        assertThat(propose(matches).problems())
+                .extracting(each -> each.column() + "=" + each.type())
+                .containsExactly("away_team,home_team=Team", "city=City");
+        assertThat(rows(propose(ends(teams, "home_team", "away_team"))))
+                .contains("'edge':'Match','from':'b','to':'a'", "'type':'Team'");
+        assertThat(propose(ends(matches, "city", "goals")).tables().getFirst().ends())
+                .containsExactly("Node", "Node");
+        assertThat(
+                        propose(ref(ref(matches, "city", "City"), "home_team", "Team"))
+                                .tables()
+                                .getFirst()
+                                .ends())
+                .isEmpty();
+    }
+
+    @Test
+    void chosenListsAreSplitInLaterFilesToo() throws IOException {
+        Proposal first =
+                propose(
+                        ref(
+                                file("films.csv", "id,cast\n1,\"Lee, Ann; Bob\"\n2,\n"),
+                                "cast",
+                                "[Person]"));
+
+        assertThat(rows(first)).contains("'to':'Lee, Ann'", "'to':'Bob'");
+        assertThat(rows(after(first, file("films.csv", "id,cast\n2,\"Doe, Jo\"\n"))))
+                .contains("'from':2,'to':'Doe, Jo'");
+    }
+
+    @Test
+    void emptyRowsAreSkippedAndShortOnesCounted() throws IOException {
+        Proposal proposal = propose(file("a.csv", ",,\nid,name,age\n1,Ann,5\n,,\n2,Bob\n"));
+
+        assertThat(proposal.tables().getFirst().rows()).isEqualTo(2);
+        assertThat(proposal.problems())
+                .singleElement()
+                .matches(each ->
+                        each.kind() == RowProblem.Kind.SHORT_ROW
+                                && each.examples().equals(List.of("line 5")));
+    }
+
+    /** Each column has only keys of shops.csv, and its own ids. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "shop",
+                "shops",
+                "has_shop",
+                "shop_number",
+                "shop_size_id",
+                "target",
+                "owner",
+                "manager_id",
+                "row_id",
+                "other_sale_id"
+            })
+    void smallIntegersAreNoReferenceWithoutANameThatSaysSo(String column) throws IOException {
+        InputFile shops = file("shops.csv", "row_id\n1\n2\n3\n");
+
+        assertThat(
+                        propose(shops, file("sales.csv", "id," + column + "\n1,2\n2,3\n3,1\n"))
+                                .schema()
+                                .edges())
+                .isEmpty();
     }
 
     @Test
@@ -264,8 +369,7 @@ class SteeredImportTest {
                     a.json => [{"@id": "a:a", "a:b": [{"@id": "a:c"}]}] => JSON-LD
                     a.jsonld => {"@context": {}} => JSON-LD
                     a => DZV1(abc => bolt://
-                    a.txt => {"a": 1, "b": 2} => is JSON
-                    a => #!/bin/sh\\necho a, b => a script
+                            a => #!/bin/sh\\necho a, b => a script
                     a.sql => SELECT a, b FROM c => is SQL
                     a.csv => version https://git-lfs.github.com/spec/v1\\nsize 7 => Git LFS
                     a.parquet => version https://git-lfs.github.com/spec/v1\\nsize 7 => Git LFS
@@ -289,15 +393,18 @@ class SteeredImportTest {
             delimiterString = " => ",
             textBlock =
                     """
-                    a.csv => full name\\nAnn Lee
-                    a.txt => #id\\tsize\\n1\\t2
-                    a.csv => match,create table\\n1,2
-                    a.csv => Match (ID),Home\\n1,2
-                    a.csv => graph [id],nodes\\n1,2
-                    a.tsv => id\\tName, first\\n1\\tAnn
-                    a.jsonl => {"type":"node","id":"n1","labels":["gpu"],"zone":"a"}
-                    a.json => {"type": "node", "id": 1}
-                    a.jsonl => {"id": 1, "nodes": [{"id": 2}]}
+                            a.csv => full name\\nAnn Lee
+                            a.txt => #id\\tsize\\n1\\t2
+                            a.csv => match,create table\\n1,2
+                            a.csv => Match (ID),Home\\n1,2
+                            a.csv => graph [id],nodes\\n1,2
+                            a.tsv => id\\tName, first\\n1\\tAnn
+                            a.jsonl => {"type":"node","id":"n1","labels":["gpu"],"zone":"a"}
+                            a.json => {"type": "node", "id": 1}
+                            a.jsonl => {"id": 1, "nodes": [{"id": 2}]}
+                    a.csv => {"a": 1, "b": 2}
+                    a.json => id,name\\n1,Ann
+                    a.parquet => id,name\\n1,Ann
                     """)
     void tableThatResemblesAnotherFormatIsRead(String name, String text) throws IOException {
         assertThat(

@@ -4,14 +4,17 @@ import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.Dialect;
+import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.InputFile.TableColumn;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,10 +30,28 @@ final class FileOptions {
 
     @Option(
             names = "--ref",
-            paramLabel = "FILE.COLUMN=FILE[.COLUMN]",
+            paramLabel = "FILE.COLUMN,…=TARGET",
             description =
-                    "Make a column a reference to the key, or another unique column, of a file or type; with nothing after =, keep it a property")
+                    "Make columns refer to a file or type, or to its unique column (FILE.COLUMN). A new type, such as Team, gets a node for each value, and [Team] splits lists. With nothing after =, they stay properties")
     List<String> references = new ArrayList<>();
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE=COLUMN,…",
+            description = "The columns that identify the rows of a file")
+    Map<String, String> keys = new LinkedHashMap<>();
+
+    @Option(
+            names = "--edge",
+            paramLabel = "FILE=FROM,TO",
+            description = "Make the rows of a file relationships between two columns")
+    Map<String, String> edges = new LinkedHashMap<>();
+
+    @Option(
+            names = "--node",
+            paramLabel = "FILE",
+            description = "Make the rows of a file nodes, also if each connects two others")
+    List<String> nodes = new ArrayList<>();
 
     @Option(
             names = "--header",
@@ -81,7 +102,11 @@ final class FileOptions {
     }
 
     boolean isGivenBesidesSeparator() {
-        return isOnlyForCsv() || !references.isEmpty() || dateOrder != null || skipBadRows;
+        return isOnlyForCsv()
+                || !Stream.of(references, nodes, keys.keySet(), edges.keySet())
+                        .allMatch(Collection::isEmpty)
+                || dateOrder != null
+                || skipBadRows;
     }
 
     /** The format of the files, unless they are tables. */
@@ -105,10 +130,7 @@ final class FileOptions {
     List<InputFile> apply(List<InputFile> files) {
         List<InputFile> applied =
                 files.stream()
-                        .map(file ->
-                                file.with(
-                                        file.choice().withReferences(references(file, files)),
-                                        dialect(file, files)))
+                        .map(file -> file.with(choice(file, files), dialect(file, files)))
                         .toList();
         if (isForCsv() && applied.stream().allMatch(InputFile::isTyped)) {
             throw UsageErrors.of(
@@ -150,6 +172,42 @@ final class FileOptions {
                 own.skipBadRows());
     }
 
+    private TableChoice choice(InputFile file, List<InputFile> files) {
+        boolean isNode =
+                nodes.stream()
+                                .filter(name ->
+                                        means(new TableColumn(name, Optional.empty()), file, files))
+                                .count()
+                        > 0;
+        return new TableChoice(
+                Optional.empty(),
+                isNode,
+                columns(keys, file, files),
+                columns(edges, file, files),
+                Map.of(),
+                Map.of(),
+                references(file, files),
+                false);
+    }
+
+    private static List<String> columns(
+            Map<String, String> byFile, InputFile file, List<InputFile> files) {
+        var columns = new ArrayList<String>();
+        byFile.forEach((name, list) -> {
+            if (means(new TableColumn(name, Optional.empty()), file, files)) {
+                columns.addAll(split(list, file));
+            }
+        });
+        return columns;
+    }
+
+    /** A comma separates columns, unless one has it in its name. */
+    private static List<String> split(String list, InputFile file) {
+        return list.contains(",") && !file.columns().contains(list)
+                ? List.of(list.split(",", -1))
+                : List.of(list);
+    }
+
     private Map<String, TableColumn> references(InputFile file, List<InputFile> files) {
         var chosen = new HashMap<String, TableColumn>();
         for (String option : references) {
@@ -161,7 +219,8 @@ final class FileOptions {
                                 .formatted(option));
             }
             if (means(source, file, files)) {
-                chosen.put(source.column().get(), TableColumn.parse(sides[1]));
+                split(source.column().get(), file)
+                        .forEach(column -> chosen.put(column, TableColumn.parse(sides[1])));
             }
         }
         return chosen;

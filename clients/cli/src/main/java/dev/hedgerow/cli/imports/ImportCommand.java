@@ -45,6 +45,7 @@ public final class ImportCommand {
             Examples:
               hedgerow import shop customers.csv products.csv orders.csv
               hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
+              hedgerow import league matches.csv --ref matches.home,away=Team
               hedgerow import shop customers.csv --sync
               hedgerow import movies movies.cypher
               hedgerow import code@feature graph.json --sync
@@ -188,7 +189,10 @@ public final class ImportCommand {
         return new GraphFileImport(context, paths, separator, exists).run();
     }
 
-    /** A directory stands for its files and those of its subdirectories, except hidden ones. */
+    /**
+     * A directory stands for its files and those of its subdirectories, except hidden ones and
+     * documents.
+     */
     private static List<String> expanded(List<String> arguments) throws IOException {
         var files = new ArrayList<String>();
         for (String each : arguments) {
@@ -199,10 +203,11 @@ public final class ImportCommand {
             try (Stream<Path> found = Files.walk(Path.of(each), 2)) {
                 found.filter(file ->
                                 Files.isRegularFile(file)
-                                        && !Path.of(each)
-                                                .relativize(file)
-                                                .toString()
-                                                .matches("(.*/)?[._].*"))
+                                        && !ZipArchive.isLeftOut(
+                                                Path.of(each)
+                                                        .relativize(file)
+                                                        .toString()
+                                                        .replace(File.separatorChar, '/')))
                         .map(Path::toString)
                         .sorted()
                         .forEach(files::add);

@@ -31,20 +31,53 @@ final class ProposalText {
     /** Prints a proposal for a new graph. */
     void print(TableProposal proposal) {
         tables(proposal.tables());
-        Set<String> implied =
-                proposal.problems().stream()
-                        .filter(problem -> problem.kind() == RowProblem.Kind.CREATED_NODE)
-                        .map(RowProblem::type)
-                        .filter(type ->
-                                proposal.tables().stream()
-                                        .noneMatch(each -> each.type().equals(type)))
-                        .collect(Collectors.toSet());
+        Set<String> implied = implied(proposal);
         references(proposal.tables(), implied);
         notes(proposal, implied);
+        offers(proposal);
         if (proposal.tables().size() == 1 && canBeTriples(proposal.tables().getFirst())) {
             session.paragraph(
                     "If each line is a triple, and none a header, --columns source,relation,target makes edges of them.");
         }
+    }
+
+    /** The node types that have no file. */
+    private static Set<String> implied(TableProposal proposal) {
+        return proposal.problems().stream()
+                .filter(problem -> problem.kind() == RowProblem.Kind.CREATED_NODE)
+                .map(RowProblem::type)
+                .filter(type ->
+                        proposal.tables().stream().noneMatch(each -> each.type().equals(type)))
+                .collect(Collectors.toSet());
+    }
+
+    private void offers(TableProposal proposal) {
+        if (proposal.tables().stream().allMatch(each -> each.references().isEmpty())) {
+            List<RowProblem> offers =
+                    proposal.problems().stream()
+                            .filter(each -> each.kind() == RowProblem.Kind.POSSIBLE_NODES)
+                            .toList();
+            session.paragraph(
+                    "The proposal has no relationship."
+                            + (offers.isEmpty()
+                                    ? ""
+                                    : " These options make nodes of the values of columns:"));
+            offers.forEach(each -> session.print("  " + option(each, each.type())));
+        }
+        if (!proposal.tables().stream().allMatch(ProposedTable::declared)) {
+            session.paragraph(
+                    "To decide otherwise: --key FILE=COLUMN, --ref FILE.COLUMN=Type, --edge FILE=FROM,TO, --node FILE");
+        }
+    }
+
+    private static String option(RowProblem problem, String target) {
+        return "--ref "
+                + ShellWords.quoted(
+                        "%s.%s=%s"
+                                .formatted(
+                                        problem.table().split(", ", 2)[0],
+                                        problem.column(),
+                                        target));
     }
 
     private static boolean canBeTriples(ProposedTable table) {
@@ -168,14 +201,17 @@ final class ProposalText {
                                 file
                                         + ": left out, the schema has no type for it or it has no rows"));
         for (RowProblem problem : proposal.problems()) {
-            if (problem.kind() != RowProblem.Kind.CREATED_NODE
-                    || !implied.contains(problem.type())) {
+            if (problem.kind() != RowProblem.Kind.POSSIBLE_NODES
+                    && (problem.kind() != RowProblem.Kind.CREATED_NODE
+                            || !implied.contains(problem.type()))) {
                 notes.add(text(problem));
             }
         }
         implied.stream()
                 .sorted()
-                .map("The ends of the edges become %s nodes, with only a key"::formatted)
+                .map(
+                        "%s has no file: each value that refers to it becomes a node, with only a key"
+                                ::formatted)
                 .forEach(notes::add);
         if (!notes.isEmpty()) {
             session.print("");
@@ -219,7 +255,10 @@ final class ProposalText {
                     case TRIMMED_KEY ->
                             "%s with spaces around the key in %s, such as %s; the spaces are removed"
                                     .formatted(rows, column, examples);
-                    case POSSIBLE_REFERENCE -> possibleReference(problem);
+                    case POSSIBLE_REFERENCE, POSSIBLE_NODES -> possibleReference(problem);
+                    case SHORT_ROW ->
+                            "%s with too few fields, such as %s; the missing ones are null"
+                                    .formatted(rows, examples);
                     case UNCLEAR_DATE ->
                             column
                                     + " has dates that can begin with the day or the month; it stays a string without --date-order";
@@ -252,14 +291,12 @@ final class ProposalText {
                 .formatted(column, examples, choice);
     }
 
-    /** The values fit every candidate, so none is preferred. */
+    /** The values fit every candidate. The likeliest comes first. */
     private static String possibleReference(RowProblem problem) {
-        String column = problem.table().split(", ", 2)[0] + "." + problem.column();
         String options =
                 problem.examples().stream()
-                        .map(type -> column + "=" + type)
-                        .map(ShellWords::quoted)
-                        .collect(Collectors.joining(" or --ref ", "--ref ", ""));
+                        .map(type -> option(problem, type))
+                        .collect(Collectors.joining(" or "));
         return "%s may refer to %s; it stays a property without %s"
                 .formatted(problem.column(), String.join(" or ", problem.examples()), options);
     }

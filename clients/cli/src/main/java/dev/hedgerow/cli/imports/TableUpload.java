@@ -107,17 +107,14 @@ final class TableUpload implements AutoCloseable {
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.ofNullable(references.get(column))
-                                                .map(target ->
-                                                        target.table()
-                                                                + target.column()
-                                                                        .map("."::concat)
-                                                                        .orElse("")),
+                                                .map(TableColumn::text),
                                         Optional.of(file.leftOut().contains(column)))));
         InputFile.Dialect dialect = file.dialect();
         return new FileChoice(
                 Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
+                Optional.of(true).filter(_ -> file.choice().isNode()),
+                Optional.of(file.choice().key()).filter(key -> !key.isEmpty()),
+                Optional.of(file.choice().ends()).filter(ends -> !ends.isEmpty()),
                 Optional.of(columns).filter(_ -> !columns.isEmpty()).map(Map::copyOf),
                 dialect.encoding().map(Charset::name),
                 dialect.separator().map(String::valueOf),

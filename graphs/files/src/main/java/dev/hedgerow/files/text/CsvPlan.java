@@ -94,6 +94,14 @@ final class CsvPlan {
         return null;
     }
 
+    int width() {
+        return header.size();
+    }
+
+    boolean isShort(CsvRecords record) {
+        return record.size() < header.size() && !fits(record);
+    }
+
     boolean isEmpty() {
         return size == 0;
     }

@@ -72,6 +72,14 @@ final class CsvRecords extends CsvCallbackHandler<CsvRecords> {
         return texts;
     }
 
+    /** Appends empty fields up to this number. */
+    void pad(int fields) {
+        for (; size < fields; size++) {
+            offsets[size + 1] = offsets[size];
+            quoted[size] = false;
+        }
+    }
+
     /** Appends a field to a vector: null if it is one of the words, and not quoted. */
     void copy(int field, byte[][] nullWords, RawVector target) {
         int from = offsets[field];

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public final class CsvSource extends BatchSource {
     private final CloseableIterator<CsvRecords> iterator;
     private @Nullable CsvPlan plan;
     private final Optional<List<String>> columns;
+    private final Optional<LongConsumer> shortRows;
 
     /** A bad row, which follows the batch that it has ended. */
     private Row.@Nullable BadRow pending;
@@ -44,7 +46,13 @@ public final class CsvSource extends BatchSource {
     private boolean isBroken;
 
     public CsvSource(CsvLayout mapping, Input input) {
-        this(mapping, input, StandardCharsets.UTF_8, Optional.empty(), Optional.empty());
+        this(
+                mapping,
+                input,
+                StandardCharsets.UTF_8,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public CsvSource(
@@ -52,8 +60,10 @@ public final class CsvSource extends BatchSource {
             Input input,
             Charset encoding,
             Optional<Character> separator,
-            Optional<List<String>> columns) {
+            Optional<List<String>> columns,
+            Optional<LongConsumer> shortRows) {
         this.columns = columns;
+        this.shortRows = shortRows;
         this.mapping = mapping;
         this.input = input;
         BufferedReader text = decoded(input, encoding);
@@ -154,11 +164,21 @@ public final class CsvSource extends BatchSource {
                                 new SourceLocation(name(), 1).toString(),
                                 "the file has no header line"));
             }
-        } else if (plan == null) {
-            readHeader(iterator.next());
-        } else {
-            pending = plan.add(iterator.next());
+            return;
         }
+        CsvRecords record = iterator.next();
+        if (shortRows.isPresent() && record.bytes() == 0) {
+            return;
+        }
+        if (plan == null) {
+            readHeader(record);
+            return;
+        }
+        if (shortRows.isPresent() && plan.isShort(record)) {
+            shortRows.get().accept(record.line());
+            record.pad(plan.width());
+        }
+        pending = plan.add(record);
     }
 
     private void end(long line, Violation violation) {

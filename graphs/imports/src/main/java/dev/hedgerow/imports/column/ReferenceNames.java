@@ -3,8 +3,9 @@ package dev.hedgerow.imports.column;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the name of a column says about the rows that its values name. */
 public final class ReferenceNames {
@@ -13,35 +14,22 @@ public final class ReferenceNames {
                     "id", "key", "code", "no", "nr", "number", "ref", "uuid", "guid", "fk", "sku",
                     "name");
 
-    /** Roles of another row of the same file. */
-    private static final Set<String> SELF_WORDS =
-            Set.of(
-                    "manager",
-                    "parent",
-                    "supervisor",
-                    "boss",
-                    "mentor",
-                    "lead",
-                    "superior",
-                    "referrer",
-                    "predecessor",
-                    "successor",
-                    "previous",
-                    "next",
-                    "original",
-                    "reply",
-                    "reports",
-                    "referred",
-                    "replaces",
-                    "replaced");
+    /** Other key words also count things, as in episode_number. */
+    private static final Set<String> ID_WORDS =
+            Set.of("id", "ids", "key", "keys", "code", "fk", "ref");
 
-    /** Roles that do not name the type of the other row. */
+    private static final Set<String> SUPERIORS =
+            Set.of("manager", "supervisor", "boss", "reportto");
+    private static final Set<String> PEOPLE = Set.of("employee", "staff", "person", "user");
+
+    /** Roles that do not name the type of the other row. They make a column worth an offer. */
     private static final Set<String> ROLES =
             Set.of(
-                    "follower",
-                    "followed",
-                    "followee",
-                    "following",
+                    "parent",
+                    "manager",
+                    "supervisor",
+                    "boss",
+                    "report",
                     "friend",
                     "sender",
                     "receiver",
@@ -52,67 +40,62 @@ public final class ReferenceNames {
                     "buyer",
                     "seller",
                     "source",
-                    "target",
-                    "from",
-                    "to",
                     "origin",
                     "destination",
                     "winner",
                     "loser",
-                    "home",
-                    "away");
-
-    /** Words that begin the name of a count, and words that add nothing to a role. */
-    private static final Set<String> COUNTS =
-            Set.of("n", "num", "number", "nr", "no", "count", "total", "max", "min", "avg");
-
-    private static final Set<String> NEUTRAL = Set.of("node", "vertex", "user", "idx", "index");
+                    "capital",
+                    "by",
+                    "via");
 
     private ReferenceNames() {}
 
     /**
-     * Whether a column of numbers is about something else than the row that its name mentions, as
-     * {@code company_year}, {@code num_orders} and {@code work_from} are. Its values can still be
-     * among the keys.
-     *
-     * @param type of the other rows
+     * The words without numbers, and without a word for the key: {@code home, team} for
+     * home_team_id.
      */
-    public static boolean isQuantity(String column, String type) {
-        List<String> words =
-                singular(column).stream()
-                        .filter(word -> !word.chars().allMatch(Character::isDigit))
-                        .toList();
-        if (words.isEmpty() || isKeyWord(words.getLast(), type)) {
-            return false;
+    private static List<String> stem(String column) {
+        var words = new ArrayList<>(singular(separated(column)));
+        if (words.size() > 1
+                && (KEY_WORDS.contains(words.getLast()) || ID_WORDS.contains(words.getLast()))) {
+            words.removeLast();
+        } else if (words.size() > 1 && ID_WORDS.contains(words.getFirst())) {
+            words.removeFirst();
         }
-        List<String> typeWords = singular(type);
-        boolean endsWithType =
-                words.size() >= typeWords.size()
-                        && words.subList(words.size() - typeWords.size(), words.size())
-                                .equals(typeWords);
-        if (endsWithType) {
-            return words.size() > typeWords.size() && COUNTS.contains(words.getFirst());
-        }
-        return !words.stream()
-                .allMatch(word ->
-                        ROLES.contains(word)
-                                || SELF_WORDS.contains(word)
-                                || NEUTRAL.contains(word)
-                                || typeWords.contains(word)
-                                || word.equals("report")
-                                || word.equals("by"));
+        return words;
     }
 
-    /** Also without a border, as in customerid or parentid, but not the end of paid. */
-    private static boolean isKeyWord(String word, String type) {
-        return KEY_WORDS.stream()
-                .filter(word::endsWith)
-                .map(key -> word.substring(0, word.length() - key.length()))
-                .anyMatch(rest ->
-                        rest.isEmpty()
-                                || ROLES.contains(rest)
-                                || SELF_WORDS.contains(rest)
-                                || String.join("", singular(type)).endsWith(rest));
+    /**
+     * Whether the name ends with the type's: billing_customer_id does with Customer, and
+     * customer_group_id not.
+     */
+    public static boolean endsWith(String column, String type) {
+        String wanted = String.join("", singular(type));
+        return Stream.of(stem(column), singular(column))
+                .anyMatch(words ->
+                        IntStream.range(0, words.size())
+                                .anyMatch(i ->
+                                        String.join("", words.subList(i, words.size()))
+                                                .equals(wanted)));
+    }
+
+    /** Whether the name is that of the type with a word such as id. */
+    public static boolean isKeyOf(String column, String type) {
+        List<String> stem = stem(column);
+        return !stem.equals(singular(column))
+                && !column.matches(".*[0-9].*")
+                && String.join("", stem).equals(String.join("", singular(type)));
+    }
+
+    /**
+     * The number of words that the name shares with the type's, also abbreviated as in part_cat_id.
+     */
+    public static long similarity(String column, String type) {
+        List<String> words = singular(type);
+        return stem(column).stream()
+                .filter(own ->
+                        own.length() > 2 && words.stream().anyMatch(word -> word.startsWith(own)))
+                .count();
     }
 
     /** Whether the column's name contains the type's: billing_customer_id names Customer. */
@@ -131,12 +114,6 @@ public final class ReferenceNames {
         return WordNames.words(name).stream().map(WordNames::singular).toList();
     }
 
-    /** Whether the name ends with a word such as id, also without a border as in customerid. */
-    public static boolean endsAsKey(String column) {
-        String lower = column.toLowerCase(Locale.ROOT);
-        return KEY_WORDS.stream().anyMatch(lower::endsWith);
-    }
-
     /**
      * Whether the name alone says which key is meant: {@code sku} does, and {@code id} does not.
      */
@@ -150,12 +127,20 @@ public final class ReferenceNames {
                 || words.contains("sku");
     }
 
-    public static boolean isSelf(String column) {
-        return WordNames.words(column).stream().anyMatch(SELF_WORDS::contains);
+    /** Whether the name means another row of its own type. The manager of a store is no store. */
+    public static boolean isSelf(String column, String type) {
+        List<String> stem =
+                new ArrayList<>(stem(column.replaceFirst("(?i)^reports_?to", "reportto")));
+        stem.removeAll(singular(type));
+        String role = String.join("", stem);
+        return role.equals("parent")
+                || (SUPERIORS.contains(role) && singular(type).stream().anyMatch(PEOPLE::contains));
     }
 
     public static boolean isRole(String column) {
-        return WordNames.words(column).stream().anyMatch(ROLES::contains);
+        List<String> stem = stem(column);
+        return !stem.isEmpty()
+                && (ROLES.contains(stem.getLast()) || ROLES.contains(stem.getFirst()));
     }
 
     /** The role of the referenced row: {@code BillingCustomer} for billing_customer_id. */
@@ -183,8 +168,14 @@ public final class ReferenceNames {
 
     /** Whether the name says that the values identify rows of some kind, as support_rep_id does. */
     public static boolean isForeignKey(String column) {
-        List<String> words = WordNames.words(column);
+        List<String> words = WordNames.words(separated(column));
         return words.size() > 1
-                && Set.of("id", "ids", "key", "keys", "fk", "ref").contains(words.getLast());
+                && (ID_WORDS.contains(words.getLast()) || ID_WORDS.contains(words.getFirst()));
+    }
+
+    /** Without digits, and with a border before the last word of customerid. */
+    private static String separated(String column) {
+        return column.replaceAll("[0-9]", "")
+                .replaceFirst("(?i)(?<=[a-z]{3})(id|key|code)$", "_$1");
     }
 }

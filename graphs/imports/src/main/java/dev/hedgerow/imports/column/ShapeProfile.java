@@ -5,8 +5,10 @@ import dev.hedgerow.files.RealList;
 import dev.hedgerow.schema.ValueType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ public final class ShapeProfile {
     private boolean areFloats = true;
     private int shortest = Integer.MAX_VALUE;
     private int longest;
+    private Optional<String> separator = Optional.empty();
 
     void add(Object value) {
         areUuids = areUuids && isUuid(value);
@@ -104,12 +107,29 @@ public final class ShapeProfile {
     }
 
     public boolean areLists() {
-        return areLists && longest > 0;
+        return separator.isPresent() || (areLists && longest > 0);
+    }
+
+    /** Makes the strings lists of references, as in {@code Ann, Bob}. */
+    public void splitAt(String text) {
+        separator = Optional.of(text);
+    }
+
+    public Optional<String> separator() {
+        return separator;
+    }
+
+    /** The parts of a string, without the spaces around them. */
+    public static List<String> split(String text, String separator) {
+        return Stream.of(text.split(Pattern.quote(separator), -1))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .toList();
     }
 
     /** The type for the text of a CSV file. */
     String textType() {
-        if (areLists()) {
+        if (areLists && longest > 0) {
             return areIntegers ? "[I64]" : "[String]";
         }
         return areUuids ? "Uuid" : areJson ? "Json" : "String";

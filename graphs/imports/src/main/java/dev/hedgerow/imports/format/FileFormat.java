@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
-/** The format of a file, by its name and its first bytes. */
+/** The format of a file, by its first bytes. Its name only decides what these leave open. */
 public enum FileFormat {
     CSV,
     JSON_LINES,
@@ -40,6 +42,7 @@ public enum FileFormat {
     private static final int SAMPLE_ROWS = 20;
     private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
     private static final Pattern XML = Pattern.compile("<(\\?xml|!--|!DOCTYPE|graphml|gexf|html)");
+    private static final Pattern JSON = Pattern.compile("(\\[\\s*+)?\\{\\s*+\"[^\"]*+\"\\s*+:");
     private static final Pattern OPEN_OBJECT = Pattern.compile("\\{([^\\n]*[\\[{])?[ \\r]*\\n");
     private static final Pattern NUMBER_OR_DATE = Pattern.compile("-?[0-9][-0-9.,:/ TZ+]*");
     private static final Pattern PERIOD =
@@ -58,9 +61,14 @@ public enum FileFormat {
     public static FileFormat of(Path path, Dialect dialect) {
         String name = name(path);
         String head = head(path).replaceFirst("^(" + UTF_8_MARK + ")?\\s*", "");
-        boolean isParquet = (name.endsWith(".parquet") || name.endsWith(".pq")) && !isPacked(path);
-        ForeignFormats.reject(path, name, isParquet && head.startsWith("PAR1") ? "" : head);
-        if (isParquet) {
+        if (head.startsWith("PAR1\u0015") && !isPacked(path)) {
+            return PARQUET;
+        }
+        ForeignFormats.reject(path, name, head);
+        // Its reader says what is damaged.
+        if (name.matches(".*\\.(parquet|pq)")
+                && (head.startsWith("PAR1") || !ForeignFormats.canBeCsv(head))
+                && !isPacked(path)) {
             return PARQUET;
         }
         boolean isXml = XML.matcher(head).lookingAt();
@@ -71,7 +79,11 @@ public enum FileFormat {
             throw ForeignFormats.unsupported(
                     path, "XML, but neither GraphML nor GEXF: convert it to GraphML or CSV");
         }
-        if (!name.matches(".*\\.(jsonl|ndjson|json)")) {
+        boolean isJson =
+                name.matches(".*\\.(jsonl|ndjson|json)")
+                        ? head.matches("(?s)[\\[{].*") || !ForeignFormats.canBeCsv(head)
+                        : JSON.matcher(head).lookingAt();
+        if (!isJson) {
             if (dialect.separator().isEmpty()) {
                 ForeignFormats.rejectUnlessCsv(path, name, head);
             }
@@ -88,8 +100,13 @@ public enum FileFormat {
         return Compression.plainName(String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT));
     }
 
-    /** Opens a file of this format. The caller closes the source. */
-    public RowSource open(Path path, Set<String> nulls, Dialect dialect) {
+    /**
+     * Opens a file of this format. The caller closes the source.
+     *
+     * @param shortRows see {@link Csv}
+     */
+    public RowSource open(
+            Path path, Set<String> nulls, Dialect dialect, Optional<LongConsumer> shortRows) {
         OptionalLong size = size(path);
         return switch (this) {
             case PARQUET -> Parquet.open(path, ImportResources.account());
@@ -111,7 +128,8 @@ public enum FileFormat {
                         size,
                         encoding,
                         dialect.separator(),
-                        dialect.header().filter(has -> !has).map(_ -> dialect.columns()));
+                        dialect.header().filter(has -> !has).map(_ -> dialect.columns()),
+                        shortRows);
             }
         };
     }
@@ -138,7 +156,8 @@ public enum FileFormat {
         var numeric = new HashMap<String, Boolean>();
         var repeated = new HashSet<String>();
         boolean repeatsLine = false;
-        try (RowSource source = CSV.open(path, Set.of(), dialect.withoutHeader())) {
+        try (RowSource source =
+                CSV.open(path, Set.of(), dialect.withoutHeader(), Optional.of(_ -> {}))) {
             if (!(source.next().orElse(null) instanceof Row.NodeRow line)) {
                 return FirstLine.HEADER;
             }

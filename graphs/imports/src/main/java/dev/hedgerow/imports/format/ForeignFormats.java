@@ -19,7 +19,7 @@ public final class ForeignFormats {
     public static final String COMMENTS =
             "(?:\\s*+(?://|#|--)[^\\n]*+|\\s*+/\\*(?s:.*?)\\*/)*+\\s*+";
     private static final Pattern TABLE_NAME = Pattern.compile(".*\\.(csv|tsv|tab|psv)");
-    private static final Pattern SEVERAL_COLUMNS = Pattern.compile("[^\\n]*[,;|\\t]|\\z");
+    private static final Pattern SEVERAL_COLUMNS = Pattern.compile("[^\\n]*[,;|\\t]");
 
     private static final Pattern SENTENCE =
             Pattern.compile("[^\\n\\t;|]* [^\\n\\t;|]*[.!,:]\\r?\\n");
@@ -51,10 +51,7 @@ public final class ForeignFormats {
                     new Signature("", "BZh[1-9]1AY", "compressed with bzip2" + UNPACK),
                     new Signature("", "\\xfd7zXZ", "compressed with xz" + UNPACK),
                     new Signature("tar tgz", "(?s).{257}ustar[\\x00 ]", "a tar archive: unpack it"),
-                    new Signature(
-                            "",
-                            "PAR1\\x15",
-                            "Parquet: give it a name that ends with .parquet, and do not compress it"),
+                    new Signature("", "PAR1\\x15", "compressed Parquet: unpack it"),
                     new Signature("", "ARROW1\\x00", "an Arrow file: convert it to Parquet"),
                     new Signature("", "Obj\\x01", "an Avro file: convert it to Parquet"),
                     new Signature(
@@ -130,15 +127,19 @@ public final class ForeignFormats {
         }
     }
 
+    static boolean canBeCsv(String head) {
+        return SEVERAL_COLUMNS.matcher(head).lookingAt()
+                && !SENTENCE.matcher(head).lookingAt()
+                && (head.indexOf(0) < 0 || head.matches("(?s)[\\xfe\\xff]{2}.*"));
+    }
+
     /** Only its name tells a table with one column from any other text. */
     static void rejectUnlessCsv(Path path, String name, String head) {
         if (TABLE_NAME.matcher(name).matches()) {
             return;
         }
-        if (head.matches("(?s)(\\[\\s*+)?\\{\\s*+\".*")) {
-            throw unsupported(path, "JSON: give it a name that ends with .json or .jsonl");
-        }
-        if (!SEVERAL_COLUMNS.matcher(head).lookingAt() || SENTENCE.matcher(head).lookingAt()) {
+
+        if (!head.isEmpty() && !canBeCsv(head)) {
             throw unsupported(
                     path,
                     "of an unknown format: if it is a table, give it a name that ends with .csv, or name its separator (--separator)");
@@ -146,12 +147,12 @@ public final class ForeignFormats {
     }
 
     /**
-     * Rejects a {@code .json} file that is one object around arrays of rows.
+     * Rejects a file of JSON that is one object around arrays of rows.
      *
      * @param rows its first two
      */
     public static void rejectDocument(Path path, List<Map<String, @Nullable Object>> rows) {
-        if (rows.size() != 1 || !FileFormat.name(path).endsWith(".json")) {
+        if (rows.size() != 1 || FileFormat.name(path).matches(".*\\.(jsonl|ndjson)")) {
             return;
         }
         if (hasRows(rows.getFirst())) {

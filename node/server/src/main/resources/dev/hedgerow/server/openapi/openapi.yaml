@@ -2783,7 +2783,7 @@ components:
         name: {type: string, description: "The property"}
         type: {type: string, description: "Its type in the schema language"}
         edge: {type: string, description: "For a column with references, the type of the relationships"}
-        refersTo: {type: string, description: "The type or file whose keys the column has, `Type.column` for another unique column, or empty for none"}
+        refersTo: {type: string, description: "The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma"}
         leftOut: {type: boolean}
       additionalProperties: false
     Commit:
@@ -3137,6 +3137,7 @@ components:
         type: {type: string, description: "The type of the rows"}
         node: {type: boolean, description: "Whether the rows are nodes, also if each only connects two others"}
         key: {type: array, items: {type: string}, description: "The columns that identify a row"}
+        ends: {type: array, items: {type: string}, description: "The columns of the source and the target, to make the rows relationships"}
         columns: {type: object, additionalProperties: {$ref: "#/components/schemas/ColumnChoice"}}
         encoding: {type: string, description: "Of a CSV file, such as `windows-1252`; UTF-8 by default"}
         separator: {type: string, description: "Of the fields of a CSV file: one character, or `tab`; by default, the first line shows it"}
@@ -4482,7 +4483,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, KEPT_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, KEPT_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}
