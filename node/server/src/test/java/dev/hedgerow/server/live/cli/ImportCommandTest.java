@@ -108,7 +108,7 @@ class ImportCommandTest {
             delimiter = '~',
             textBlock =
                     """
-                    a.csv ~ source,target|a,b|b,c|a,c ~ The ends of the edges become Node nodes
+                    a.csv ~ source,target|a,b|b,c|a,c ~ Node has no file: each value
                     a.tsv ~ a\tis\tx|b\tis\ty|a\thas\ty|b\tis\tx ~ --columns source,relation,target
                     """)
     void loneTableOfEdgesIsExplained(String name, String lines, String note) throws IOException {
