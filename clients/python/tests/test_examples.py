@@ -61,5 +61,5 @@ def test_notebook(monkeypatch: pytest.MonkeyPatch) -> None:
             if value is not None:
                 shown.append(value._repr_html_() if hasattr(value, "_repr_html_") else repr(value))
 
-    assert "William B Hartsfield-Atlanta Intl" in shown[0]
+    assert "William B Hartsfield-Atlanta Intl" in shown[2]
     assert names["merged"].counts["Airport"].deleted == 1

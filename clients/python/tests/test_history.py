@@ -1,11 +1,13 @@
 from __future__ import annotations
 
 import io
+from types import SimpleNamespace
 
 import pytest
 
 import hedgerow
-from hedgerow import Counts, Graph
+from hedgerow import Counts, Graph, operation
+from hedgerow._transport import Call
 from hedgerow.models import Progress
 from hedgerow.progress import ProgressBar
 
@@ -105,13 +107,33 @@ def test_progress_bar_shows_the_remaining_time_of_a_step(monkeypatch: pytest.Mon
     for done in (0, 250):
         bar.update(Progress(done, 1000, "rows written"))
 
-    assert [line.split(" of 1,000 ")[1].rstrip() for line in output.getvalue().split("\r")[1:]] == [
-        "rows read, 2 MB  1 s",
-        "rows read, 2 MB  2 s",
-        "rows read, 2 MB  5 s, 5 s left",
-        "rows written  6 s",
-        "rows written  9 s, 9 s left",
+    assert [line.split(" of ")[1].rstrip() for line in output.getvalue().split("\r")[1:]] == [
+        "about 1,000 rows read, 2 MB  1 s",
+        "about 1,000 rows read, 2 MB  2 s",
+        "about 1,000 rows read, 2 MB  5 s, 5 s left",
+        "1,000 rows written  6 s",
+        "1,000 rows written  9 s, 9 s left",
     ]
+
+
+def test_history_finds_a_key_with_a_comma(shop: Graph) -> None:
+    node = shop.query("CREATE (c:Customer {id_: 'Byron, Ada'}) RETURN c").scalar()
+
+    assert len(shop.history(node)) == len(shop.history("Customer", "Byron, Ada")) == 1
+
+
+def test_progress_of_a_proposal_is_in_megabytes(monkeypatch: pytest.MonkeyPatch) -> None:
+    event = {"done": 1_500_000, "total": 3_000_000, "unit": "types", "text": "9 rows"}
+    monkeypatch.setattr(operation, "events", lambda _: [("progress", event), ("proposal", {})])
+    now = iter(range(100))
+    monkeypatch.setattr("time.monotonic", lambda: float(next(now)))
+    output = io.StringIO()
+    monkeypatch.setattr("sys.stderr", output)
+    transport = SimpleNamespace(send=lambda _, read: read(io.BytesIO()))
+
+    operation.await_written(Call("POST", "/v1/imports/a/proposal"), transport, "read", True)
+
+    assert "50%  1.5 of 3.0 MB, types, 9 rows" in output.getvalue()
 
 
 def test_progress_bar_leaves_an_empty_line(monkeypatch: pytest.MonkeyPatch) -> None:

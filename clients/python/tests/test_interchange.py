@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import itertools
 import os
 import subprocess
 import sys
 import uuid
 from datetime import date, datetime, timedelta
+from decimal import Decimal
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -32,6 +34,14 @@ WRITE = """CREATE (p:Person {id: 1}), (t:Post {id: 1, on: date('2024-02-29')}),
 CONTENT = """MATCH (a) OPTIONAL MATCH (a)-[r]->(b)
     RETURN labels(a) AS l, properties(a) AS p, type(r) AS t, properties(r), labels(b) AS m, b.id
     ORDER BY l, p.id, t, m"""
+
+FILMS = """
+node User { userId: I64 @key }
+node Film { studio: String  on: Date  title: String  tags: [String]?  @key(studio, on) }
+edge RATED: User -> Film { paid: Decimal(5,2) }
+"""
+RATE = """MERGE (u:User {userId: 1}) CREATE (u)-[:RATED {paid: $paid}]->
+    (:Film {studio: 'A, B', on: date('2024-02-29'), title: 'The Pier', tags: ['a', 'b']})"""
 
 
 def new(db: hedgerow.Client, schema: str | None = None) -> hedgerow.Graph:
@@ -76,6 +86,16 @@ def test_branch_stays_after_a_conflict_and_for_a_review(shop: hedgerow.Graph) ->
     ] == [1, 2, 3]
 
 
+def test_discarded_branch_leaves_nothing(shop: hedgerow.Graph) -> None:
+    with shop.branch(then="discard") as what_if:
+        what_if.query("CREATE (:Customer {id_: 'ada'})")
+        assert what_if.query(NAMES).column("id") == ["ada"]
+
+    assert ([each.name for each in shop.branches()], len(shop.query(NAMES))) == (["main"], 0)
+    with pytest.raises(hedgerow.InvalidRequestError), shop.branch(then="discard", message="lost"):
+        pass
+
+
 def test_graph_that_exists_is_returned_only_with_its_schema(db: hedgerow.Client) -> None:
     name = new(db, POSTS).name
 
@@ -101,6 +121,29 @@ def test_graph_survives_a_trip_through_networkx(db: hedgerow.Client, schema: str
     assert (len(twice), twice.size()) == (2, 3)
     with pytest.raises(hedgerow.InvalidRequestError, match="does not identify"):
         first.to_networkx(key="id")
+
+
+@pytest.mark.parametrize("schema", [FILMS, None], ids=["typed", "open"])
+def test_networkx_writes_files_from_which_a_load_restores_the_values(
+    db: hedgerow.Client, schema: str | None, tmp_path: Path
+) -> None:
+    first, second = new(db, schema), new(db, schema)
+    first.query(RATE, {"paid": Decimal("4.50") if schema else 4.5})
+    graph = first.to_networkx()
+
+    networkx.write_gexf(graph, tmp_path / "g.gexf")
+    networkx.write_gml(graph, tmp_path / "g.gml", stringizer=str)
+    networkx.write_graphml(graph, tmp_path / "g.graphml")
+    read = networkx.read_graphml(tmp_path / "g.graphml", force_multigraph=True)
+    second.load_networkx(read)
+
+    everything = "MATCH (a)-[r]->(b) RETURN labels(b), properties(a), properties(r), properties(b)"
+    assert second.query(everything).rows == first.query(everything).rows
+    assert [paid for *_, paid in graph.edges(data="paid")] == [4.5]
+    assert ["a", "b"] in dict(first.to_networkx(scalars=False).nodes(data="tags")).values()
+    networkx.set_edge_attributes(read, 6, "paid")
+    second.load_networkx(read)
+    assert second.query("MATCH ()-[r]->() RETURN r.paid").scalar() == 6
 
 
 def test_distances_equal_those_of_networkx(db: hedgerow.Client) -> None:
@@ -177,9 +220,44 @@ def test_connected_nodes_are_drawn(db: hedgerow.Client, schema: str | None) -> N
     html = graph.query("MATCH p = ()-->() RETURN p")._repr_html_()
 
     drawing = ElementTree.fromstring(f"<all>{html}</all>")
-    assert [len(drawing.findall(f".//{tag}")) for tag in ("circle", "path", "table")] == [2, 3, 1]
+    assert [len(drawing.findall(f".//{tag}")) for tag in ("rect", "path", "table")] == [2, 3, 1]
     assert "←" in str(graph.query("MATCH p = (:Post)<-[:WROTE]-() RETURN p").scalar())
     assert "<svg" not in graph.query("MATCH (n) RETURN n")._repr_html_()
+
+
+@pytest.mark.parametrize("schema", [FILMS, None], ids=["typed", "open"])
+def test_tables_show_captions(db: hedgerow.Client, schema: str | None) -> None:
+    graph = new(db, schema)
+    graph.query(RATE, {"paid": 4})
+
+    assert "(User 1)-[RATED]→(Film The Pier)" in repr(graph.query("MATCH ()-[r]->() RETURN r"))
+    assert "[(Film The Pier)]" in repr(graph.query("MATCH (f:Film) RETURN collect(f)"))
+    assert "(User)-[RATED]→(Film)      1  paid: " in repr(graph.schema())
+    assert repr(graph.commits()[0]).split()[:4] == ["type", "inserted", "updated", "deleted"]
+    assert graph.commits()._repr_html_().count("<tr>") == 3
+    graph.rules.caption("Film", "studio")
+    film = graph.query("MATCH (f:Film) SET f.title = 'The Quay' RETURN f").scalar()
+    assert film.caption == "A, B"
+    assert [each.changes[0].op for each in graph.history(film)] == ["update", "insert"]
+    assert 'title: "The[- Pier-]{+ Quay+}"' in repr(graph.history(film))
+    deleted = graph.query("MATCH (u)-[r]->(f) DELETE r, u, f RETURN r")
+    assert "-[RATED]→" in repr(deleted)
+
+
+def test_no_caption_of_150_nodes_covers_another(db: hedgerow.Client) -> None:
+    made = new(db).query(
+        """UNWIND range(1, 3) AS u CREATE (a:User {id: u}) WITH a UNWIND range(1, 49) AS f
+        CREATE p = (a)-[:RATED]->(:Film {title: 'The Long Pier, part ' + f}) RETURN p"""
+    )
+
+    drawing = ElementTree.fromstring(f"<all>{made._repr_html_()}</all>")
+
+    sides = ("x", "y", "width", "height")
+    boxes = [[float(each.attrib[side]) for side in sides] for each in drawing.iter("rect")]
+    assert len(boxes) == 150
+    for (x, y, width, height), (u, v, wide, high) in itertools.combinations(boxes, 2):
+        assert x + width < u or u + wide < x or y + height < v or v + high < y
+    assert float(next(drawing.iter("svg")).attrib["width"]) < 1000
 
 
 def test_text_in_a_drawing_is_never_html(db: hedgerow.Client) -> None:

@@ -78,7 +78,7 @@ def test_nodes_edges_and_paths(shop: Graph) -> None:
     assert isinstance(edge, Edge)
     assert (edge.source, edge.target, edge["since"]) == ("a", "b", date(2020, 1, 1))
     assert isinstance(path, Path)
-    assert str(path) == "a → b"
+    assert str(path) == "a -[Knows]→ b"
     assert everyone == [node]
     assert isinstance(everyone[0], Node)
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import functools
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from html import escape
 from typing import Any, TypeVar
 
 _CELL_MAX = 60
+_SHOWN_MAX = 100
 _NUMBERS_MAX = 32  # a longer list of numbers counts as a vector
-_STYLE = "text-align: left; white-space: nowrap"
 
 # C0, DEL and C1, the line and paragraph separators, and the directional formatting characters
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
@@ -38,8 +38,8 @@ def one_line(method: Callable[[_T], str]) -> Callable[[_T], str]:
     return escaped
 
 
-class _Verbatim(str):
-    """A text that has no quotes inside a list or dict."""
+class Verbatim(str):
+    """A text that a table shows whole, and that has no quotes inside a list or dict."""
 
     __slots__ = ()
 
@@ -48,23 +48,30 @@ class _Verbatim(str):
 
 
 def _abridged(value: Any) -> Any:
-    """The value with ``vector(384)`` in place of each vector."""
+    """The value with ``vector(384)`` in place of each vector, and nodes and edges as text."""
+    if hasattr(value, "_cell"):
+        return Verbatim(value._cell())
     if isinstance(value, dict):
         if len(value) == 1 and isinstance(value.get("$vector"), list):
-            return _Verbatim(f"vector({len(value['$vector'])})")
+            return Verbatim(f"vector({len(value['$vector'])})")
         return {name: _abridged(each) for name, each in value.items()}
     if not isinstance(value, list):
         return value
     if len(value) > _NUMBERS_MAX and all(type(each) in (int, float) for each in value):
-        return _Verbatim(f"vector({len(value)})")
+        return Verbatim(f"vector({len(value)})")
     return [_abridged(each) for each in value[:_CELL_MAX]]
 
 
 def value_text(value: Any) -> str:
-    """A value in a table, at most 60 characters long."""
-    text = "" if value is None else str(_abridged(value))
-    text = plain(text.replace("\n", "⏎"))
-    return text if len(text) <= _CELL_MAX else text[: _CELL_MAX - 1] + "…"
+    """A value in a table, cut to 60 characters unless it has its own limit."""
+    shown = "" if value is None else _abridged(value)
+    text = plain(str(shown).replace("\n", "⏎"))
+    return text if isinstance(shown, Verbatim) else cut(text, _CELL_MAX)
+
+
+def cut(text: str, length: int) -> str:
+    """At most so many characters, of which the last can be an ellipsis."""
+    return text if len(text) <= length else text[: length - 1] + "…"
 
 
 def count_text(number: int, noun: str) -> str:
@@ -75,13 +82,15 @@ def count_text(number: int, noun: str) -> str:
 def html_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *feet: str) -> str:
     """An HTML table with lines below it."""
 
+    def cell(tag: str, value: Any) -> str:
+        text = value_text(value)
+        is_number = isinstance(value, (int, float)) and not isinstance(value, bool)
+        style = "text-align: right" if is_number else "text-align: left"
+        style += "; white-space: nowrap" if len(text) <= _CELL_MAX else ""
+        return f'<{tag} style="{style}">{escape(text)}</{tag}>'
+
     def cells(tag: str, values: Sequence[Any]) -> str:
-        return "".join(
-            f'<{tag} style="text-align: right">{escape(value_text(value))}</{tag}>'
-            if isinstance(value, (int, float)) and not isinstance(value, bool)
-            else f'<{tag} style="{_STYLE}">{escape(value_text(value))}</{tag}>'
-            for value in values
-        )
+        return "".join(cell(tag, value) for value in values)
 
     body = "".join(f"<tr>{cells('td', row)}</tr>" for row in rows)
     table = f"<table><thead><tr>{cells('th', columns)}</tr></thead><tbody>{body}</tbody></table>"
@@ -109,3 +118,24 @@ def text_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], *feet: str
         for line in (list(columns), *texts)
     ]
     return "\n".join([*lines, foot])
+
+
+class Listing(list[_T]):
+    """A list that shows its first 100 items as a table, each as one or more rows."""
+
+    def __init__(
+        self, items: Iterable[_T], columns: Sequence[str], rows: Callable[[_T], list[Sequence[Any]]]
+    ) -> None:
+        super().__init__(items)
+        self._columns, self._rows = columns, rows
+
+    def _table(self) -> tuple[Sequence[str], list[Sequence[Any]], str]:
+        rows = [row for each in self[:_SHOWN_MAX] for row in self._rows(each)]
+        shown = f"first {_SHOWN_MAX} of " if len(self) > _SHOWN_MAX else ""
+        return self._columns, rows, shown + count_text(len(self), self._columns[0])
+
+    def __repr__(self) -> str:
+        return text_table(*self._table())
+
+    def _repr_html_(self) -> str:
+        return html_table(*self._table())

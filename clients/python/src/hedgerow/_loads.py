@@ -107,7 +107,7 @@ class Load:
             raise _invalid("The load has no rows", "pass a graph with nodes")
         # Only stored rows can have several labels, and keep the ids of to_networkx.
         nodes = _networkx.open_nodes(graph, label, key)
-        exact = {id for _, id in graph.nodes(data=":id")}
+        exact = {id for _, id in graph.nodes(data=_networkx.ID)}
         has_old = self._find_nodes(list(nodes.values()), key, exact)
         edges = _networkx.open_edges(graph, type, nodes)
         if has_old:

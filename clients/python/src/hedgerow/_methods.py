@@ -2,11 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
 from typing import Any, Literal
 
 from . import models
-from ._display import count_text, html_table, plain, plain_lines, value_text
+from ._display import (
+    Listing,
+    Verbatim,
+    count_text,
+    html_table,
+    plain,
+    plain_lines,
+    text_table,
+    value_text,
+)
+
+_Table = tuple[Sequence[str], Sequence[Sequence[Any]], str]
 
 
 def violation_str(self: models.Violation) -> str:
@@ -38,7 +50,7 @@ def change_str(self: models.Change) -> str:
 def change_cells(self: models.Change) -> tuple[str, str, str]:
     return (
         self.op,
-        str(self).removeprefix(f"{self.op} "),
+        Verbatim(str(self).removeprefix(f"{self.op} ")),
         self.view.details if self.view else "",
     )
 
@@ -56,11 +68,66 @@ def commit_str(self: models.Commit) -> str:
     return plain(f"preview, {what}" if self.preview else what)
 
 
-def commit_repr_html(self: models.Commit) -> str | None:
+def _commit_table(commit: models.Commit) -> _Table:
+    rows = [(name, n.inserted, n.updated, n.deleted) for name, n in commit.counts.items()]
+    if not rows:
+        return (), rows, str(commit)
+    what = [f"{commit.branch} at {commit.commit}", _time(commit.at), commit.actor, commit.message]
+    foot = ", ".join(filter(None, ["preview" if commit.preview else "", *what, *commit.schema]))
+    return ("type", "inserted", "updated", "deleted"), rows, foot
+
+
+def _time(at: datetime | None) -> str:
+    return "" if at is None else f"{str(at)[:19]} UTC"
+
+
+def _commit_rows(commit: models.Commit) -> list[Sequence[Any]]:
+    rows = Verbatim(counts_text(commit.counts) if commit.counts else "")
+    return [(commit.commit, _time(commit.at), commit.actor, commit.message, rows)]
+
+
+def commit_list(commits: Iterable[models.Commit]) -> list[models.Commit]:
+    return Listing(commits, ("commit", "at", "actor", "message", "rows"), _commit_rows)
+
+
+def _history_rows(commit: models.NodeChange) -> list[Sequence[Any]]:
+    head = commit.commit, _time(commit.at), commit.actor, commit.message
+    cells = [each._cells() for each in commit.changes] or [("", "", "")]
+    return [(*head, op, node, Verbatim(details)) for op, node, details in cells]
+
+
+def history_list(commits: Iterable[models.NodeChange]) -> list[models.NodeChange]:
+    columns = "commit", "at", "actor", "message", "change", "node", "properties"
+    return Listing(commits, columns, _history_rows)
+
+
+def commit_repr(self: models.Commit) -> str:
+    return text_table(*_commit_table(self))
+
+
+def commit_repr_html(self: models.Commit) -> str:
     if not self.preview:
-        return None
+        return html_table(*_commit_table(self))
     total = sum(each.inserted + each.updated + each.deleted for each in self.counts.values())
     return _changes_html(str(self), self.diff, total)
+
+
+def _import_table(imported: models.Import) -> tuple[Any, ...]:
+    columns, rows, foot = _commit_table(imported.written) if imported.written else ((), (), "")
+    lines = [foot, f"review {imported.review}" if imported.review else ""]
+    lines += [
+        f"{p.table}, {p.column}: {p.kind}, {count_text(p.rows, 'row')}" for p in imported.problems
+    ]
+    lines += imported.graph.notes if imported.graph else ()
+    return columns, rows, *filter(None, lines)
+
+
+def import_repr(self: models.Import) -> str:
+    return text_table(*_import_table(self))
+
+
+def import_repr_html(self: models.Import) -> str:
+    return html_table(*_import_table(self))
 
 
 def diff_repr(self: models.Diff) -> str:
@@ -140,3 +207,25 @@ def merge_preview_repr_html(self: models.MergePreview) -> str:
 
 def schema_str(self: models.Schema) -> str:
     return plain_lines(self.text)
+
+
+def _schema_table(schema: models.Schema) -> _Table:
+    def row(name: str, type: models.NodeType | models.EdgeType) -> Sequence[Any]:
+        properties = (
+            f"{each.name}: {each.type}{'?' * each.nullable}{' @key' * (each.name in type.key)}"
+            for each in type.properties
+        )
+        return Verbatim(name), schema.counts.get(type.name), Verbatim(", ".join(properties))
+
+    rows = [row(f"({each.name})", each) for each in schema.nodes]
+    rows += [row(f"({e.source})-[{e.relationship_type}]→({e.target})", e) for e in schema.edges]
+    foot = f"{'open' if schema.open else 'typed'} graph at {schema.commit}"
+    return ("type", "count", "properties"), rows, foot
+
+
+def schema_repr(self: models.Schema) -> str:
+    return text_table(*_schema_table(self))
+
+
+def schema_repr_html(self: models.Schema) -> str:
+    return html_table(*_schema_table(self))

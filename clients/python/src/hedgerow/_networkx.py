@@ -3,20 +3,27 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import uuid
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from datetime import timedelta
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from ._frames import library
 from .errors import InvalidRequestError
-from .values import Duration, Edge, Node, Path, encode
+from .values import Duration, Edge, Node, Path, decode, encode, untagged
 
 if TYPE_CHECKING:
     import networkx
 
 Tables = dict[str, list[dict[str, Any]]]
+
+# GML allows only letters, digits and underscores in the name of an attribute.
+LABELS, TYPE, ID, KEY, EXACT = _OURS = tuple(
+    f"hedgerow_{each}" for each in ("labels", "type", "id", "key", "exact")
+)
 
 
 def entities(values: Iterable[Any]) -> Iterator[Node | Edge]:
@@ -32,8 +39,8 @@ def entities(values: Iterable[Any]) -> Iterator[Node | Edge]:
 
 
 def identity(node: Node) -> Hashable:
-    """What :func:`ends` has for a node. Only the nodes of open graphs have captions."""
-    return (node.type, node.key) if node.caption is None else node.key
+    """What :func:`ends` has for a node."""
+    return node.key if node.open else (node.type, node.key)
 
 
 def ends(edge: Edge) -> tuple[Hashable, Hashable]:
@@ -43,7 +50,8 @@ def ends(edge: Edge) -> tuple[Hashable, Hashable]:
     return edge.source, edge.target
 
 
-def to_networkx(rows: Iterable[Any], key: str | None) -> networkx.MultiDiGraph:
+def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx.MultiDiGraph:
+    attributes = _flattened if scalars else dict
     graph = library("networkx").MultiDiGraph()
     found = list(entities(rows))
     names: dict[Hashable, Hashable] = {}
@@ -58,17 +66,46 @@ def to_networkx(rows: Iterable[Any], key: str | None) -> networkx.MultiDiGraph:
                     fix="name a property that is unique, or none",
                 )
             names[identity(node)] = name
-            if node.caption is None:
-                own = {":labels": [node.type], ":key": node.key}
-            else:
-                own = {":labels": list(node.labels), ":id": node.key}
-            graph.add_nodes_from([(name, node.properties | own)])
+            labels = list(node.labels) if node.open else [node.type]
+            own: dict[str, Any] = {LABELS: labels[0] if len(labels) == 1 else labels}
+            own[ID if node.open else KEY] = node.key
+            graph.add_nodes_from([(name, attributes(node.properties | own))])
     for edge in found:
         if isinstance(edge, Edge):
             source, target = (names.get(each, each) for each in ends(edge))
-            own = {":type": edge.type} | ({} if edge.ends else {":id": edge.id})
-            graph.add_edges_from([(source, target, edge.id, edge.properties | own)])
+            own = {TYPE: edge.type} | ({} if edge.ends else {ID: edge.id})
+            graph.add_edges_from([(source, target, edge.id, attributes(edge.properties | own))])
     return graph
+
+
+def _scalar(value: Any) -> Any:
+    """The files of NetworkX have only strings, numbers and booleans."""
+    if isinstance(value, (str, int, float)):
+        return value
+    if isinstance(value, Decimal):
+        return float(value)
+    text = untagged(value)
+    return text if isinstance(text, str) else json.dumps(text, ensure_ascii=False)
+
+
+def _flattened(attributes: Mapping[str, Any]) -> dict[str, Any]:
+    """Scalars, and in one more attribute the values that they stand for."""
+    flat = {name: _scalar(value) for name, value in attributes.items()}
+    exact = {k: encode(v) for k, v in attributes.items() if flat[k] is not v}
+    return flat | {EXACT: json.dumps(exact)} if exact else flat
+
+
+def _restored(attributes: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Reverses :func:`_flattened` for the attributes that nobody has changed since."""
+    if not attributes.get(EXACT):
+        return attributes
+    exact = {name: decode(value) for name, value in json.loads(attributes[EXACT]).items()}
+    return {
+        name: exact[name]
+        if name in exact and isinstance(value, (str, float)) and value == _scalar(exact[name])
+        else value
+        for name, value in attributes.items()
+    }
 
 
 def typed_rows(
@@ -79,14 +116,18 @@ def typed_rows(
     edges: Tables = defaultdict(list)
     known = set(several_ends)
     found = {}
-    for name, attributes in graph.nodes(data=True):
-        own_key = attributes.get(":key", attributes.get(key, name))
+    for name, data in graph.nodes(data=True):
+        attributes = _restored(data)
+        own_key = attributes.get(KEY, attributes.get(key, name))
         found[name] = (_labels(attributes, label) or [label])[0], own_key
         nodes[found[name][0]].append(_properties(attributes, key, name))
     for source, target, attributes in graph.edges(data=True):
         (begin, first), (end, second) = found[source], found[target]
-        name = attributes.get(":type", type)
-        row = {f"`{k}`" if k in ("from", "to") else k: v for k, v in _own(attributes).items()}
+        name = attributes.get(TYPE, type)
+        row = {
+            f"`{k}`" if k in ("from", "to") else k: v
+            for k, v in _own(_restored(attributes)).items()
+        }
         table = f"{begin}:{name}:{end}"
         edges[table if table in known else name].append(row | {"from": first, "to": second})
     return nodes, edges
@@ -95,14 +136,15 @@ def typed_rows(
 def open_nodes(graph: networkx.Graph, label: str, key: str) -> dict[Hashable, dict[str, Any]]:
     """Stored rows by name. Ids follow from names, so two concurrent loads cannot both add one."""
     nodes = {}
-    for name, attributes in graph.nodes(data=True):
+    for name, data in graph.nodes(data=True):
+        attributes = _restored(data)
         labels = _labels(attributes, label)
-        data = {
-            "id": attributes.get(":id") or _id(sorted(labels), attributes.get(":key", name)),
+        row = {
+            "id": attributes.get(ID) or _id(sorted(labels), attributes.get(KEY, name)),
             "labels": labels,
             "properties": _stored(_properties(attributes, key, name)),
         }
-        nodes[name] = {"op": "insert", "type": "Node", "data": data}
+        nodes[name] = {"op": "insert", "type": "Node", "data": row}
     return nodes
 
 
@@ -117,9 +159,9 @@ def open_edges(
             "from": nodes[source]["data"]["id"],
             "to": nodes[target]["data"]["id"],
             "data": {
-                **({"id": attributes[":id"]} if ":id" in attributes else {}),
-                "type": attributes.get(":type", type),
-                "properties": _stored(_own(attributes)),
+                **({"id": attributes[ID]} if ID in attributes else {}),
+                "type": attributes.get(TYPE, type),
+                "properties": _stored(_own(_restored(attributes))),
             },
         }
         for source, target, attributes in graph.edges(data=True)
@@ -127,16 +169,16 @@ def open_edges(
 
 
 def _labels(attributes: Mapping[str, Any], default: str) -> list[str]:
-    labels = attributes.get(":labels", default)
+    labels = attributes.get(LABELS, default)
     return [labels] if isinstance(labels, str) else list(labels)
 
 
 def _own(attributes: Mapping[str, Any]) -> dict[str, Any]:
-    return {k: v for k, v in attributes.items() if k not in (":labels", ":type", ":id", ":key")}
+    return {k: v for k, v in attributes.items() if k not in _OURS}
 
 
 def _properties(attributes: Mapping[str, Any], key: str, name: Hashable) -> dict[str, Any]:
-    is_ours = ":id" in attributes or ":key" in attributes
+    is_ours = ID in attributes or KEY in attributes
     if not is_ours and attributes.get(key, name) != name:
         raise InvalidRequestError(
             f"The node {name!r} has an attribute {key!r} with another value",

@@ -108,11 +108,11 @@ def drafted(
     graph: Graph, name: str | None, of: str, then: str, message: str | None
 ) -> Iterator[Draft]:
     """The life of the branch of :meth:`Graph.branch`."""
-    if then not in ("merge", "review", "keep") or (then == "keep" and message):
+    if then not in ("merge", "review") and (message or then not in ("keep", "discard")):
         raise InvalidRequestError(
             f"then={then!r} is not possible here",
             code="invalid_request",
-            fix="use 'merge' or 'review', or 'keep' without a message",
+            fix="use 'merge' or 'review', or 'keep' or 'discard' without a message",
         )
     with unwinding():
         try:
@@ -135,7 +135,8 @@ def drafted(
                 f"the branch {draft.name!r} was kept: merge it with resolutions, or delete it"
             )
             raise
-        with suppress(NotFoundError):  # a rule of the graph can have deleted it
-            graph.delete_branch(draft.name)
     elif then == "review":
         draft.review = graph.reviews.open(draft.name, of, message=message or "")
+    if then in ("merge", "discard"):
+        with suppress(NotFoundError):  # a rule of the graph can have deleted it
+            graph.delete_branch(draft.name)

@@ -9,7 +9,7 @@ from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 from zoneinfo import ZoneInfo
 
-from . import _loads
+from . import _loads, _methods
 from ._frames import Frame
 from ._http import Response
 from ._json import build
@@ -40,6 +40,7 @@ from .rules import Rules, lifetime_json
 from .search import SearchResult, search_result
 from .stored import StoredQueries, encode_parameters, gq_file
 from .transaction import Transaction, run_retrying
+from .values import Node, node_address
 
 if TYPE_CHECKING:
     import networkx
@@ -81,10 +82,7 @@ class Graph:
         return build(GraphInfo, self._get())
 
     def schema(self, at: View = "main") -> Schema:
-        """The schema at a view. ``print`` shows its text.
-
-        For an open graph, ``nodes`` and ``edges`` are the labels and relationship types in use.
-        """
+        """The schema at a view, or what an open graph has in use. ``print`` shows its text."""
         return build(Schema, self._get("schema", at=view(at), counts="true"))
 
     def query(
@@ -390,8 +388,8 @@ class Graph:
 
         Args:
             graph: Of any of the four classes.
-            label: Of the nodes without the attribute ``:labels``; in a typed graph, their type.
-            type: Of the edges without the attribute ``:type``.
+            label: Of the nodes without ``hedgerow_labels``; in a typed graph, their type.
+            type: Of the edges without ``hedgerow_type``.
             key: The property for the name of a node, unless that is from ``to_networkx``.
             at: The branch.
             message: The message of the commit.
@@ -400,10 +398,12 @@ class Graph:
         load = _loads.Load(self, at, "merge", False, message, progress, new_key())
         return load.networkx(graph, label, type, key)
 
-    def to_networkx(self, key: str | None = None, *, at: View = "main") -> networkx.MultiDiGraph:
+    def to_networkx(
+        self, key: str | None = None, *, at: View = "main", scalars: bool = True
+    ) -> networkx.MultiDiGraph:
         """All nodes and edges of a view. See :meth:`Result.to_networkx`."""
         cypher = "MATCH (x) RETURN x UNION ALL MATCH ()-[x]->() RETURN x"
-        return self.query(cypher, at=at).to_networkx(key)
+        return self.query(cypher, at=at).to_networkx(key, scalars=scalars)
 
     @contextmanager
     def branch(
@@ -411,7 +411,7 @@ class Graph:
         name: str | None = None,
         *,
         of: str = "main",
-        then: Literal["merge", "review", "keep"] = "merge",
+        then: Literal["merge", "review", "keep", "discard"] = "merge",
         message: str | None = None,
     ) -> Iterator[Draft]:
         """A new branch for a ``with`` statement. An exception or SIGTERM deletes it.
@@ -422,7 +422,7 @@ class Graph:
         Args:
             name: By default a random one below ``draft/``.
             of: The branch where it begins, and into which it is merged.
-            then: At the end, ``merge`` merges and deletes it, and ``review`` asks for its merge.
+            then: ``merge`` merges and deletes it, ``discard`` deletes it, ``review`` asks to merge.
             message: Of the merge or the review.
 
         Raises:
@@ -485,18 +485,18 @@ class Graph:
     def commits(self, at: str = "main", *, limit: int = 100) -> list[Commit]:
         """The newest commits of a branch, newest first."""
         found = pages(self._transport, self._path("commits"), "commits", limit, on=at)
-        return [build(Commit, each) for each in found]
+        return _methods.commit_list(build(Commit, each) for each in found)
 
     def history(
-        self, type: str, key: Any, *, at: str = "main", limit: int = 100
+        self, node: Node | str, key: Any = None, *, at: str = "main", limit: int = 100
     ) -> list[NodeChange]:
-        """The commits that changed a node, newest first. A composite key is a tuple."""
-        text = ",".join(map(str, key)) if isinstance(key, (tuple, list)) else str(key)
-        address = self._path("nodes", type, text, "history")
-        return [
-            build(NodeChange, each)
-            for each in pages(self._transport, address, "commits", limit, on=at)
-        ]
+        """The commits that changed a node, newest first.
+
+        Pass a node of a result, or its type and its key. A composite key is a tuple.
+        """
+        address = self._path("nodes", *node_address(node, key), "history")
+        found = pages(self._transport, address, "commits", limit, on=at)
+        return _methods.history_list(build(NodeChange, each) for each in found)
 
     def tags(self) -> list[Tag]:
         """The tags, ordered by name."""

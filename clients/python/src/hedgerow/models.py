@@ -86,7 +86,7 @@ class Change:
     _cells = _methods.change_cells
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, repr=False)
 class Commit:
     """One commit of a branch. Or: The result of a write: its commit and the changed rows."""
 
@@ -112,6 +112,7 @@ class Commit:
     #: For a merge, and the preview of a revert, what changes in the schema
     schema: tuple[str, ...] = ()
 
+    __repr__ = _methods.commit_repr
     __str__ = _methods.commit_str
     _repr_html_ = _methods.commit_repr_html
 
@@ -401,7 +402,7 @@ class ImportedGraph:
     notes: tuple[str, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, repr=False)
 class Import:
     """A proposal, with the first rows of each file. Or: The result of a load, with the id of the
     review that it opened.
@@ -416,6 +417,9 @@ class Import:
     review: str | None = None
     #: In place of tables, for files that describe a graph
     graph: ImportedGraph | None = None
+
+    __repr__ = _methods.import_repr
+    _repr_html_ = _methods.import_repr_html
 
 
 @dataclass(frozen=True, slots=True)
@@ -731,7 +735,7 @@ class EdgeType:
     multi: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, repr=False)
 class Schema:
     """A graph's schema at a commit."""
 
@@ -745,8 +749,12 @@ class Schema:
     #: entities look like, if ``counts`` was requested: each label, and each relationship type
     #: between two first labels.
     open: bool = False
+    #: The number of nodes or edges by type
+    counts: dict[str, int] = field(default_factory=dict)
 
+    __repr__ = _methods.schema_repr
     __str__ = _methods.schema_str
+    _repr_html_ = _methods.schema_repr_html
 
 
 @dataclass(frozen=True, slots=True)

@@ -121,12 +121,15 @@ def operation_of(transport: Transport, json: Any) -> Operation:
 
 def await_written(call: Call, transport: Transport, title: str, shown: bool | None) -> Any:
     """Sends a long write, shows its progress, and returns the JSON of its result."""
+    # A proposal counts bytes, and names its step or file in place of a unit.
+    unit = "bytes, " if call.path.endswith("/proposal") else ""
 
     def read(response: Response) -> Any:
         with closing(response):
             for name, data in events(response):
                 if name == "progress":
-                    bar.update(build(Progress, data))
+                    progress = build(Progress, data)
+                    bar.update(replace(progress, unit=unit + progress.unit))
                 elif name in ("written", "proposal"):
                     return data
                 elif name == "problem":

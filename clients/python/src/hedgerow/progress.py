@@ -75,11 +75,16 @@ class ProgressBar:
 
 
 def _text(progress: Progress) -> str:
-    done = f"{progress.done:,}"
     unit = ", ".join(filter(None, (progress.unit, progress.text)))
+    done, total = f"{progress.done:,}", f"{progress.total:,}"
+    if unit.startswith("bytes"):
+        done, total = f"{progress.done / 1e6:,.1f}", f"{progress.total / 1e6:,.1f}"
+        unit = "MB" + unit.removeprefix("bytes")
     if not progress.total:
         return f"{done} {unit}".rstrip()
+    if progress.unit == "rows read":  # the node extrapolates their total from the bytes
+        total = f"about {total}"
     part = min(1.0, progress.done / progress.total)
     full = round(part * _WIDTH)
     bar = "█" * full + "░" * (_WIDTH - full)
-    return f"{bar} {part:4.0%}  {done} of {progress.total:,} {unit}".rstrip()
+    return f"{bar} {part:4.0%}  {done} of {total} {unit}".rstrip()

@@ -172,20 +172,22 @@ class Result(Sequence[Row]):
         """For libraries that read Arrow's PyCapsule interface, such as DuckDB. Needs pyarrow."""
         return self.to_arrow().__arrow_c_stream__(requested_schema)
 
-    def to_networkx(self, key: str | None = None) -> networkx.MultiDiGraph:
+    def to_networkx(self, key: str | None = None, *, scalars: bool = True) -> networkx.MultiDiGraph:
         """The nodes, edges and paths in the rows, also inside lists and maps, each of them once.
 
-        Attributes are the properties, and ``:labels`` of a node or ``:type`` of an edge. ``:id`` or
-        ``:key`` identifies it for :meth:`Graph.load_networkx`.
+        Attributes are the properties, and ``hedgerow_labels`` of a node or ``hedgerow_type`` of an
+        edge. ``hedgerow_id`` or ``hedgerow_key`` identifies it for :meth:`Graph.load_networkx`.
 
         Args:
             key: The property that names a node. Without it, and for the end of an edge that is not
                 in the rows: ``(type, key)``, or in an open graph the element id.
+            scalars: Decimals become floats, and dates, lists and the like strings, which NetworkX
+                can write to files. ``hedgerow_exact`` keeps the values for a load.
 
         Raises:
             InvalidRequestError: A node lacks ``key``, or two have the same value.
         """
-        return _networkx.to_networkx(self.rows, key)
+        return _networkx.to_networkx(self.rows, key, scalars)
 
     def _feet(self) -> list[str]:
         rows = f"{len(self):,} and more rows" if self.truncated else count_text(len(self), "row")

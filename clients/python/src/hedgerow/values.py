@@ -9,11 +9,15 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta, timezone
 from decimal import Decimal
+from json import dumps
 from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from ._display import one_line
+from ._display import cut, one_line
+
+_END_MAX = 40
+_PATH_MAX = 300
 
 
 class _Entity(Mapping[str, Any]):
@@ -42,7 +46,8 @@ class Node(_Entity):
         key: The value of its key. A tuple if the key has several properties.
         properties: The properties that have a value.
         labels: In an open graph, all labels. ``type`` is the first, and ``key`` the element id.
-        caption: In an open graph, the node for people.
+        caption: Its name for people, as in a diff. ``None`` if only its key names it.
+        open: Whether it is of an open graph.
     """
 
     type: str
@@ -50,13 +55,17 @@ class Node(_Entity):
     properties: dict[str, Any]
     labels: tuple[str, ...] = field(default=(), repr=False)
     caption: str | None = field(default=None, repr=False, compare=False)
+    open: bool = field(default=False, repr=False, compare=False)
 
     def __hash__(self) -> int:
         return hash((self.type, self.key))
 
     @one_line
     def __str__(self) -> str:
-        return f"({self.caption})" if self.caption else f"({self.type} {_key_text(self.key)})"
+        return f"({self.type} {self.caption or _key_text(self.key)})"
+
+    def _cell(self) -> str:
+        return f"({cut(str(self)[1:-1], _END_MAX + 18)})"
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,13 +89,18 @@ class Edge(_Entity):
     edge: str | None = field(default=None, repr=False)
     id: str | None = field(default=None, repr=False)
     ends: tuple[str, ...] = field(default=(), repr=False, compare=False)
+    _end_names: tuple[str, ...] = field(default=(), repr=False, compare=False)
 
     def __hash__(self) -> int:
         return hash((self.type, self.source, self.target))
 
     @one_line
     def __str__(self) -> str:
-        return f"[{_key_text(self.source)} → {_key_text(self.target)}]"
+        names = self._end_names or map(_key_text, (self.source, self.target))
+        source, target = (cut(each, _END_MAX) for each in names)
+        return f"({source})-[{self.type}]→({target})"
+
+    _cell = __str__
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,12 +119,40 @@ class Path:
 
     @one_line
     def __str__(self) -> str:
-        names = [node.caption or _key_text(node.key) for node in self.nodes]
+        names = [short_name(node) for node in self.nodes]
         text = names[0]
         for node, edge, name in zip(self.nodes, self.edges, names[1:], strict=False):
             is_forward = edge.source == node.key and edge.ends[:1] in ((), (node.type,))
-            text += f" {'→' if is_forward else '←'} {name}"
+            text += f" -[{edge.type}]→ {name}" if is_forward else f" ←[{edge.type}]- {name}"
         return text
+
+    def _cell(self) -> str:
+        return cut(str(self), _PATH_MAX)
+
+
+def short_name(node: Node) -> str:
+    """For paths and drawings. A number says little without its type, and an element id nothing."""
+    name = node.caption or ("" if node.open else _key_text(node.key))
+    return name if name and not name.isdigit() else f"{node.type} {name}".rstrip()
+
+
+def node_address(node: Node | str, key: Any) -> tuple[str, str]:
+    """The type and the key of a node, as its address has them."""
+    if isinstance(node, Node) == (key is not None):
+        raise TypeError("Pass a node of a result, or the name of a type and a key")
+    type, key = (node.type, node.key) if isinstance(node, Node) else (node, key)
+    if isinstance(key, (tuple, list)):
+        return type, dumps([untagged(each) for each in key])
+    part = untagged(key)
+    return type, part if isinstance(part, str) else dumps(part)
+
+
+def untagged(value: Any) -> Any:
+    """The JSON of a value without its type, such as ``2024-02-29`` for a date."""
+    json = encode(value)
+    if isinstance(json, list):
+        return [untagged(each) for each in value]
+    return next(iter(json.values())) if isinstance(json, dict) and len(json) == 1 else json
 
 
 def _key_text(key: Any) -> str:
@@ -233,7 +275,8 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
         _key(json["key"]),
         _properties(json),
         tuple(json.get("labels", ())),
-        json.get("caption"),
+        json.get("name"),
+        "labels" in json,
     ),
     "$edge": lambda json: Edge(
         json["type"],
@@ -243,6 +286,7 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
         json.get("edge"),
         json.get("id"),
         tuple(json.get("ends", ())),
+        tuple(json.get("endNames", ())),
     ),
     "$path": _path,
     "$map": lambda json: {name: decode(value) for name, value in json.items()},

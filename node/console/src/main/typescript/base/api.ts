@@ -828,6 +828,8 @@ export interface EdgeCell {
     id?: string;
     /** In a typed graph with typed values: the types of its first and last node */
     ends?: string[];
+    /** With typed values: the type and the name of each end, for the first 1,000 ends of a result */
+    endNames?: string[];
 }
 
 /** The edges of one type between two node types. A type with several ends is listed once for each pair of them. */
@@ -1622,6 +1624,8 @@ export interface NodeCell {
     labels?: string[];
     /** Only in an open graph: the node for people */
     caption?: string;
+    /** With typed values: its caption as in a diff, unless only its key names it */
+    name?: string;
 }
 
 /** A commit that changed a node. */

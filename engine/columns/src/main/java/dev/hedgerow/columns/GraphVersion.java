@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schema.EmbeddedProperty;
@@ -163,6 +164,11 @@ public final class GraphVersion {
                 List.copyOf(data.labels(node)),
                 ((OpenGraph) data).identity(node),
                 OpenValueMapper.typed(data.nodeProperties(node)));
+    }
+
+    /** The type of a node of a typed graph. */
+    public NodeType nodeType(long node) {
+        return schema().nodes().get(TablesGraph.typeOrdinal(node));
     }
 
     /** The type of a relationship, with its pair of ends. */

@@ -90,6 +90,7 @@ public record QueryResult(
      * @param key in an open graph its element id
      * @param labels only in an open graph
      * @param caption only in an open graph: the node for people
+     * @param name with typed values: its caption as in a diff, unless only its key names it
      */
     public record NodeCell(
             String type,
@@ -97,7 +98,8 @@ public record QueryResult(
             String id,
             Map<String, @Nullable Object> properties,
             Optional<List<String>> labels,
-            Optional<String> caption) {}
+            Optional<String> caption,
+            Optional<String> name) {}
 
     /**
      * An edge in a cell, with the keys of its ends where they are known.
@@ -107,6 +109,8 @@ public record QueryResult(
      *     type}
      * @param id in an open graph, and with typed values: its element id
      * @param ends in a typed graph with typed values: the types of its first and last node
+     * @param endNames with typed values: the type and the name of each end, for the first 1,000
+     *     ends of a result
      */
     public record EdgeCell(
             String type,
@@ -115,7 +119,8 @@ public record QueryResult(
             Optional<Object> to,
             Map<String, @Nullable Object> properties,
             Optional<String> id,
-            Optional<List<String>> ends) {}
+            Optional<List<String>> ends,
+            Optional<List<String>> endNames) {}
 
     /** A path in a cell. */
     public record PathCell(List<@Nullable Object> nodes, List<@Nullable Object> edges) {}

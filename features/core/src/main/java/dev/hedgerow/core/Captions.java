@@ -35,7 +35,16 @@ public final class Captions {
     /** The code points of a caption, without its ellipsis. */
     public static final int LENGTH_MAX = 80;
 
-    private static final List<String> NAMING = List.of("name", "title", "label", "id");
+    private static final List<String> NAMING =
+            List.of(
+                    "name",
+                    "title",
+                    "label",
+                    "caption",
+                    "full_name",
+                    "display_name",
+                    "subject",
+                    "id");
 
     /** Cyrillic and Greek letters, and digits, above the Latin letters that they resemble. */
     private static final String CONFUSABLE = "авсеһніјкморԛѕтухԁԝαβεζηικμνορτυχϲ01il";
@@ -214,6 +223,12 @@ public final class Captions {
                                 .max(byLength))
                 // The generated id of an open graph looks like the application's own, and is not.
                 .or(() -> Stream.of("id", "uuid").filter(isSet).findFirst());
+    }
+
+    /** The caption of one node, whatever others have; empty if only its key names it. */
+    Optional<String> name(ChangedRow.State node) {
+        return property(node)
+                .map(name -> Excerpts.cut(String.valueOf(node.properties().get(name)), LENGTH_MAX));
     }
 
     /** Whether a reader expects the caption of a node to be this property. */

@@ -28,6 +28,7 @@ import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,26 +45,41 @@ import org.jspecify.annotations.Nullable;
  * ends.
  *
  * <p>In the typed form, a value that JSON does not have is an object with one name, which begins
- * with {@code $}. Parameters of queries have the same form.
+ * with {@code $}. Parameters of queries have the same form. Not thread-safe.
  */
 public final class CellViews {
     private static final int BATCH_ROWS = 8_192;
 
+    /**
+     * Naming an end reads its properties, which a bulk read of relationships should not pay for.
+     */
+    private static final int NAMED_ENDS_MAX = 1_000;
+
     private final GraphVersion version;
     private final Form form;
     private final Set<String> omitted;
+    private final Supplier<Map<String, String>> naming;
+    private final Map<Long, String> endNames = new HashMap<>();
+    private @Nullable Captions captions;
 
     /**
      * @param version the graph of the nodes and edges
+     * @param naming the graph's {@linkplain GraphSettings#captions captions}. It is called only if
+     *     the form is typed and a value has a node.
      */
-    public CellViews(GraphVersion version, Form form) {
-        this(version, form, Set.of());
+    public CellViews(GraphVersion version, Form form, Supplier<Map<String, String>> naming) {
+        this(version, form, naming, Set.of());
     }
 
     /**
      * @param omitted properties that nodes and edges do not show, unless they are strings
      */
-    CellViews(GraphVersion version, Form form, Set<String> omitted) {
+    CellViews(
+            GraphVersion version,
+            Form form,
+            Supplier<Map<String, String>> naming,
+            Set<String> omitted) {
+        this.naming = naming;
         this.omitted = omitted;
         this.version = version;
         this.form = form;
@@ -235,13 +252,15 @@ public final class CellViews {
         Object id =
                 key.size() == 1 ? plain(key.getFirst()) : key.stream().map(this::plain).toList();
         if (!version.schema().isOpen() || node.isVirtual()) {
+            Map<String, Object> properties = node.properties();
             return new QueryResult.NodeCell(
                     type(node),
                     key(node),
                     String.valueOf(id),
-                    properties(node.properties()),
+                    properties(properties),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    name(() -> state(node, properties)));
         }
         OpenRow row = version.openNode(node.number());
         return new QueryResult.NodeCell(
@@ -250,7 +269,57 @@ public final class CellViews {
                 String.valueOf(id),
                 properties(node.properties()),
                 Optional.of(row.labels()),
-                Optional.of(row.caption()));
+                Optional.of(row.caption()),
+                name(() -> state(row)));
+    }
+
+    private Optional<String> name(Supplier<ChangedRow.State> node) {
+        if (!form.typed()) {
+            return Optional.empty();
+        }
+        if (captions == null) {
+            captions = new Captions(naming.get());
+        }
+        return captions.name(node.get());
+    }
+
+    private ChangedRow.State state(OpenRow node) {
+        return ChangedRow.State.of(version.schema().nodes().getFirst(), node);
+    }
+
+    private ChangedRow.State state(NodeValue node, Map<String, Object> properties) {
+        return node.isVirtual()
+                ? new ChangedRow.State(List.copyOf(node.labels()), List.of(), properties)
+                : ChangedRow.State.typed(version.nodeType(node.number()), properties);
+    }
+
+    /** The label and the name of each end, while there is room to remember them. */
+    private Optional<List<String>> endNames(RelationshipValue edge) {
+        if (!form.typed() || edge.isVirtual()) {
+            return Optional.empty();
+        }
+        var names = new ArrayList<String>();
+        for (NodeValue end : List.of(edge.source(), edge.target())) {
+            if (endNames.size() >= NAMED_ENDS_MAX && !endNames.containsKey(end.number())) {
+                return Optional.empty();
+            }
+            names.add(endNames.computeIfAbsent(end.number(), _ -> endName(end)));
+        }
+        return Optional.of(names);
+    }
+
+    private String endName(NodeValue end) {
+        return name(() ->
+                        version.schema().isOpen()
+                                ? state(version.openNode(end.number()))
+                                : state(end, end.properties()))
+                .map(name -> type(end) + " " + name)
+                .orElseGet(() ->
+                        type(end)
+                                + " "
+                                + String.join(
+                                        ", ",
+                                        keyValues(end).stream().map(String::valueOf).toList()));
     }
 
     QueryResult.EdgeCell edge(RelationshipValue edge) {
@@ -267,7 +336,8 @@ public final class CellViews {
                 isOpen || form.typed() ? Optional.of(edge.id()) : Optional.empty(),
                 (isOpen && !edge.isVirtual()) || !form.typed()
                         ? Optional.empty()
-                        : Optional.of(List.of(type(edge.source()), type(edge.target()))));
+                        : Optional.of(List.of(type(edge.source()), type(edge.target()))),
+                endNames(edge));
     }
 
     private static String type(NodeValue node) {

@@ -38,32 +38,38 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
     public record State(List<String> labels, List<String> unique, Map<String, Object> properties) {
         public static State of(EntityType type, Map<Integer, Object> values) {
             if (OpenRow.isOpen(type)) {
-                OpenRow row = OpenRow.of(values);
-                return new State(
-                        row.labels(),
-                        Stream.concat(
-                                        OpenRow.incarnated(row.identity(), "").stream()
-                                                .map(part ->
-                                                        part.startsWith(".")
-                                                                ? part.substring(1)
-                                                                : part),
-                                        // A writer can choose the identity, but not the
-                                        // constraints.
-                                        OpenRow.constraints(type).stream()
-                                                .filter(rule ->
-                                                        rule.kind().isUnique()
-                                                                && row.labels()
-                                                                        .contains(rule.label()))
-                                                .flatMap(rule -> rule.properties().stream()))
-                                .distinct()
-                                .toList(),
-                        row.properties());
+                return of(type, OpenRow.of(values));
             }
             var properties = new LinkedHashMap<String, Object>();
             for (Property each : type.properties()) {
                 Optional.ofNullable(values.get(each.number()))
                         .ifPresent(value -> properties.put(each.name(), value));
             }
+            return typed(type, properties);
+        }
+
+        static State of(EntityType type, OpenRow row) {
+            return new State(
+                    row.labels(),
+                    Stream.concat(
+                                    OpenRow.incarnated(row.identity(), "").stream()
+                                            .map(part ->
+                                                    part.startsWith(".")
+                                                            ? part.substring(1)
+                                                            : part),
+                                    // A writer can choose the identity, but not the
+                                    // constraints.
+                                    OpenRow.constraints(type).stream()
+                                            .filter(rule ->
+                                                    rule.kind().isUnique()
+                                                            && row.labels().contains(rule.label()))
+                                            .flatMap(rule -> rule.properties().stream()))
+                            .distinct()
+                            .toList(),
+                    row.properties());
+        }
+
+        static State typed(EntityType type, Map<String, Object> properties) {
             Stream<Property> unique =
                     type.shape().uniques().stream()
                             .filter(each -> each.properties().size() == 1)

@@ -191,6 +191,7 @@ public final class CypherResource {
                                 execution.at(),
                                 staleness.of(graph, at, commit),
                                 form,
+                                () -> GraphSettings.captions(engine.store(), graph.id()),
                                 () -> (clock.nanos() - begun) / 1e6);
         QueryAnswer answer;
         try (var transaction =
@@ -299,7 +300,7 @@ public final class CypherResource {
             Call call, CheckedTransaction transaction, Statement statement, QueryViews views) {
         QueryStream stream = statement.stream();
         return Reply.lines(lines -> {
-            var cells = new CellViews(stream.version(), views.form());
+            var cells = views.cells(stream.version());
             var isFirst = new AtomicBoolean(true);
             QueryStream.Summary summary =
                     transaction.read(

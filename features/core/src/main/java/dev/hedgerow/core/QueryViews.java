@@ -2,6 +2,7 @@ package dev.hedgerow.core;
 
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.QueryResult.QueryLine;
+import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -9,8 +10,10 @@ import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +22,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at the view, as the request has named it
  * @param behind why the result is behind its branch or source
+ * @param captions by label, the property that names its nodes
  * @param elapsed the milliseconds since the request began
  */
 record QueryViews(
-        String graph, String at, List<String> behind, CellViews.Form form, DoubleSupplier elapsed) {
+        String graph,
+        String at,
+        List<String> behind,
+        CellViews.Form form,
+        Supplier<Map<String, String>> captions,
+        DoubleSupplier elapsed) {
+    CellViews cells(GraphVersion version) {
+        return new CellViews(version, form, captions);
+    }
+
     QueryResult result(QueryAnswer answer) {
         QueryResult.Summary summary = summary(answer);
         var rows = new ArrayList<List<@Nullable Object>>(answer.rows().size());
-        var cells = new CellViews(answer.version(), form);
+        var cells = cells(answer.version());
         for (List<@Nullable Object> row : answer.rows()) {
             rows.add(cells.row(row));
         }
@@ -47,7 +60,7 @@ record QueryViews(
         QueryResult.Summary summary = summary(answer);
         return Reply.lines(lines -> {
             lines.line(QueryLine.of(header(answer.commit(), answer.columns(), answer.rows())));
-            new CellViews(answer.version(), form).write(answer.rows(), lines);
+            cells(answer.version()).write(answer.rows(), lines);
             lines.line(QueryLine.of(summary));
         });
     }

@@ -209,8 +209,8 @@ public final class RowResource {
         ViewAddress at = Parameters.view(request.at());
         boolean safe = Parameters.safeNumbers(request.numbers());
         Graph open = authorizer.graph(call.principal(), Privilege.READ, READ_ROWS, request.graph());
-        var entity = new EntityKey.NodeKey(request.type(), nodeKey(request.key()));
         try (GraphView view = released(open, at)) {
+            EntityKey.NodeKey entity = nodeKey(request.type(), request.key(), view::schema);
             Node node =
                     view.node(stored(view.schema(), entity))
                             .filter(found -> isOf(request.type(), found))
@@ -227,9 +227,17 @@ public final class RowResource {
         }
     }
 
-    /** A composite key consists of its values, separated by commas. */
-    private static List<Object> nodeKey(String key) {
-        return List.of((Object[]) key.split(",", -1));
+    /** A composite key is a JSON array, or its values with commas between them. */
+    private static EntityKey.NodeKey nodeKey(String type, String key, Supplier<Schema> schema) {
+        boolean hasParts =
+                key.contains(",")
+                        && !key.startsWith("[")
+                        && schema.get()
+                                .node(type)
+                                .filter(found -> found.key().size() > 1)
+                                .isPresent();
+        return new EntityKey.NodeKey(
+                type, hasParts ? List.of((Object[]) key.split(",", -1)) : List.of(key));
     }
 
     /** In an open graph, a label can stand where the type is expected. */
@@ -267,11 +275,19 @@ public final class RowResource {
     /** The commits before the given one that changed a node, newest first. */
     private History.NodeHistory history(Call call, NodeHistoryRequest request) {
         String branch = Parameters.branch(request.on());
-        EntityKey.NodeKey node = new EntityKey.NodeKey(request.type(), nodeKey(request.key()));
         PageRequest page = request.page();
         Optional<CommitTimestamp> before = page.after().map(Parameters::commit);
         Graph open =
                 authorizer.graph(call.principal(), Privilege.READ, READ_HISTORY, request.graph());
+        EntityKey.NodeKey node =
+                nodeKey(
+                        request.type(),
+                        request.key(),
+                        () -> {
+                            try (GraphView head = open.view(new ViewAddress.Head(branch))) {
+                                return head.schema();
+                            }
+                        });
         List<Commit.Revision> changes =
                 engine.charged(
                         call.principal().account(),

@@ -65,7 +65,12 @@ final class SearchResource {
                         call.principal().account());
         RowSearch.RankedHits ranking =
                 found.withWarnings(staleness.of(graph, at, found.version().commit()));
-        var cells = new CellViews(ranking.version(), form, ranking.vectors());
+        var cells =
+                new CellViews(
+                        ranking.version(),
+                        form,
+                        () -> GraphSettings.captions(engine.store(), graph.id()),
+                        ranking.vectors());
         return new FindResult.SearchResult(
                 ranking.graph(),
                 at.toString(),

@@ -141,6 +141,7 @@ final class TransactionResource {
                         TransactionHandle.parse(request.transaction()).branch(),
                         List.of(),
                         form,
+                        () -> GraphSettings.captions(core.store(), graph.id()),
                         () -> (clock.nanos() - begun) / 1e6);
         return CypherResource.whole(answer, views, isStreamed);
     }

@@ -213,8 +213,8 @@ record ComparisonResource(Core core, ReviewResource reviews) {
             dev.hedgerow.query.Comparison result,
             CellViews.Form form) {
         Comparison line = line(versions, query, result.columns(), Optional.empty());
-        var before = new CellViews(versions.from(), form);
-        var after = new CellViews(versions.to(), form);
+        var before = new CellViews(versions.from(), form, Map::of);
+        var after = new CellViews(versions.to(), form, Map::of);
         var difference = result.difference();
         var counts = difference.counts();
         return new Comparison(

@@ -3079,6 +3079,7 @@ components:
         properties: {type: object}
         id: {type: string, description: "In an open graph, and with typed values: its element id"}
         ends: {type: array, items: {type: string}, description: "In a typed graph with typed values: the types of its first and last node"}
+        endNames: {type: array, items: {type: string}, description: "With typed values: the type and the name of each end, for the first 1,000 ends of a result"}
     EdgeType:
       description: "The edges of one type between two node types. A type with several ends is listed once for each pair of them."
       type: object
@@ -3754,6 +3755,7 @@ components:
         properties: {type: object}
         labels: {type: array, items: {type: string}, description: "Only in an open graph"}
         caption: {type: string, description: "Only in an open graph: the node for people"}
+        name: {type: string, description: "With typed values: its caption as in a diff, unless only its key names it"}
     NodeChange:
       description: "A commit that changed a node."
       type: object
