@@ -282,6 +282,31 @@ def test_agent_updates_its_branch_from_networkx(db: hedgerow.Client) -> None:
     assert found.rows == [({"id": 2, "b": 1}, {"v": 1, "w": 5})]
 
 
+def test_load_of_networkx_finds_only_the_nodes_with_its_key(db: hedgerow.Client) -> None:
+    graph = new(db)
+    graph.query("CREATE (:P:Q {id: 2})")
+    one = networkx.DiGraph([(1, 2)])
+
+    graph.load_networkx(one, label="P")
+    graph.query("MATCH (p {id: 1}) SET p.id = 3")
+    graph.load_networkx(one, label="P")
+    graph.load_networkx(one, label="P", key="other")
+
+    nodes = graph.query("MATCH (p) RETURN p.id, p.other ORDER BY p.id, p.other")
+    assert nodes.rows == [(1, None), (2, None), (3, None), (None, 1), (None, 2)]
+    assert not graph.load_networkx(graph.query("MATCH ()-[r]->() RETURN r").to_networkx()).counts
+
+
+def test_parallel_edges_of_networkx_keep_their_values(db: hedgerow.Client) -> None:
+    graph = new(db)
+    parallel = networkx.MultiDiGraph([(1, 2, {f"k{i}": i, "w": i}) for i in range(4)])
+    graph.load_networkx(parallel)
+
+    parallel.remove_edge(1, 2, 0)
+
+    assert not graph.load_networkx(parallel).counts
+
+
 def test_load_of_networkx_loses_no_concurrent_write(
     db: hedgerow.Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -16,8 +16,8 @@ def texts(found: hedgerow.Recalled) -> list[str]:
 
 
 def test_facts_are_remembered_replaced_and_forgotten(db: hedgerow.Client) -> None:
-    db.create_graph("notes")
-    memory = db.memory("notes")
+    db.create_graph("diary")
+    memory = db.memory("diary")
     written = memory.remember(
         "Anna lives in Oslo.",
         {"text": "Ben has a cat.", "about": "Ben", "when": date(2026, 3, 1), "pinned": True},

@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 import re
 import tempfile
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+import uuid
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from typing import IO, TYPE_CHECKING, Any
@@ -127,26 +129,32 @@ class Load:
             yield from page["rows"]
 
     def _find_nodes(self, nodes: list[dict[str, Any]], key: str, exact: set[str]) -> bool:
-        """Turns those that the graph has into updates. Only ``exact`` ids hide the key."""
-
-        def name(labels: list[str], properties: Mapping[str, Any]) -> Hashable:
-            return frozenset(labels), _hashable(properties.get(key))
-
+        """Turns those into updates that the graph has: by an ``exact`` id, or by labels and key."""
         by_id = {node["data"]["id"]: node for node in nodes}
-        by_name = {
-            name(node["data"]["labels"], node["data"]["properties"]): id
-            for id, node in by_id.items()
-            if id not in exact and key in node["data"]["properties"]
-        }
-        found = {}
+        by_key = defaultdict(list)
+        for id, node in by_id.items():
+            if id not in exact and key in node["data"]["properties"]:
+                by_key[_hashable(node["data"]["properties"][key])].append(id)
+        keyed = {id for ids in by_key.values() for id in ids}
+        found: dict[str, Any] = {}
+        taken = set()
         for old in self._stored("Node"):
-            if old["key"] in by_id:
+            if old["key"] in keyed:
+                taken.add(old["key"])
+            elif old["key"] in by_id:
                 found[old["key"]] = old
-            elif id := by_name.get(name(old["labels"], old["properties"])):
-                found.setdefault(id, old)
+            for id in by_key.get(_hashable(old["properties"].get(key)), ()):
+                is_same = set(by_id[id]["data"]["labels"]) <= set(old["labels"])
+                if is_same and found.setdefault(id, old) is not old:
+                    message = f"Several nodes have {key} {old['properties'][key]!r}"
+                    raise _invalid(message, "delete one of them, or pass a key that is unique")
+        # The node with that id has got another key since.
+        for id in taken - found.keys():
+            by_id[id]["data"]["id"] = str(uuid.uuid4())
         for id, old in found.items():
+            data = by_id[id]["data"]
+            data["labels"] = [*dict.fromkeys(old["labels"] + data["labels"])]
             _update(by_id[id], old)
-            del by_id[id]["data"]["labels"]
         return bool(found)
 
     def _find_edges(self, edges: list[dict[str, Any]], is_directed: bool) -> None:
@@ -156,17 +164,29 @@ class Load:
             ends = row["from"], row["to"]
             return type, ends if is_directed else frozenset(ends)
 
-        stored: dict[Hashable, dict[str, Any]] = {
-            group(edge["data"]["type"], edge): {} for edge in edges
-        }
+        def is_equal(data: Mapping[str, Any], old: Mapping[str, Any]) -> bool:
+            return "id" not in data and data["properties"].items() <= old["properties"].items()
+
+        groups = [group(edge["data"]["type"], edge) for edge in edges]
+        stored: dict[Hashable, dict[str, Any]] = {each: {} for each in groups}
+        chosen = {edge["data"].get("id"): each for edge, each in zip(edges, groups, strict=True)}
         for old in self._stored("Relationship"):
-            stored.get(group(old["edge"], old), {})[old["key"]] = old
-        # An edge with an id chooses first, so that no other edge takes its row.
-        for edge in sorted(edges, key=lambda each: "id" not in each["data"]):
-            same = stored[group(edge["data"]["type"], edge)]
-            if old := same.pop(edge["data"].get("id") or next(iter(same), ""), None):
-                _update(edge, old)
-                edge |= {"from": old["from"], "to": old["to"]}
+            own = group(old["edge"], old)
+            if chosen.get(old["key"], own) != own:
+                message = f"The edge {old['key']} has another type or other ends in the graph"
+                raise _invalid(message, f"remove its attribute {_networkx.ID} to add a new edge")
+            stored.get(own, {})[old["key"]] = old
+        # Of parallel edges, each first takes the row with its id, and then one with its values.
+        choices: list[Callable[[Any, dict[str, Any]], Any]] = [
+            lambda data, same: data.get("id"),
+            lambda data, same: next((id for id, old in same.items() if is_equal(data, old)), None),
+            lambda data, same: None if "id" in data else next(iter(same), None),
+        ]
+        for choice in choices:
+            for edge, each in zip(edges, groups, strict=True):
+                if old := stored[each].pop(choice(edge["data"], stored[each]), None):
+                    _update(edge, old)
+                    edge |= {"from": old["from"], "to": old["to"]}
 
 
 def _update(row: dict[str, Any], old: Mapping[str, Any]) -> None:
@@ -191,6 +211,8 @@ def _quoted(name: str) -> str:
 
 
 def _hashable(value: Any) -> Hashable:
+    if isinstance(value, bool):
+        return bool, value
     if isinstance(value, dict):
         return tuple(map(_hashable, value.items()))
     return tuple(map(_hashable, value)) if isinstance(value, (list, tuple)) else value

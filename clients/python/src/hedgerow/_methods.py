@@ -116,7 +116,8 @@ def _import_table(imported: models.Import) -> tuple[Any, ...]:
     columns, rows, foot = _commit_table(imported.written) if imported.written else ((), (), "")
     lines = [foot, f"review {imported.review}" if imported.review else ""]
     lines += [
-        f"{p.table}, {p.column}: {p.kind}, {count_text(p.rows, 'row')}" for p in imported.problems
+        f"{p.table}, {p.column}: {p.kind}, {count_text(p.rows, 'row')}: {', '.join(p.examples)}"
+        for p in imported.problems
     ]
     lines += imported.graph.notes if imported.graph else ()
     return columns, rows, *filter(None, lines)

@@ -73,6 +73,10 @@ def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx
     for edge in found:
         if isinstance(edge, Edge):
             source, target = (names.get(each, each) for each in ends(edge))
+            for end in (source, target):
+                if end not in graph:
+                    only = {LABELS: end[0], KEY: end[1]} if isinstance(end, tuple) else {ID: end}
+                    graph.add_nodes_from([(end, attributes(only))])
             own = {TYPE: edge.type} | ({} if edge.ends else {ID: edge.id})
             graph.add_edges_from([(source, target, edge.id, attributes(edge.properties | own))])
     return graph
@@ -138,9 +142,10 @@ def open_nodes(graph: networkx.Graph, label: str, key: str) -> dict[Hashable, di
     nodes = {}
     for name, data in graph.nodes(data=True):
         attributes = _restored(data)
-        labels = _labels(attributes, label)
+        # The end of an edge has only its id, and keeps its labels.
+        labels = [] if attributes.keys() == {ID} else _labels(attributes, label)
         row = {
-            "id": attributes.get(ID) or _id(sorted(labels), attributes.get(KEY, name)),
+            "id": attributes.get(ID) or _id(sorted(labels), key, attributes.get(KEY, name)),
             "labels": labels,
             "properties": _stored(_properties(attributes, key, name)),
         }

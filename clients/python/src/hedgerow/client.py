@@ -37,10 +37,6 @@ _Client = TypeVar("_Client", bound="Client")
 
 
 _NOT_CSV = re.compile(r"\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz|\.zst)?$", re.IGNORECASE)
-_DOCUMENT = re.compile(
-    r"(?i)(?!.*\.(csv|tsv|jsonl?|parquet)(\.gz|\.zst)?$)"
-    r"(.*readme.*|(licen[cs]e|copying|citation)(\..*)?)"
-)
 
 
 def _choices(
@@ -71,11 +67,11 @@ def _choices(
 
 
 def _files_in(given: Path) -> list[Path]:
-    """A file, or those of a directory and its subdirectories, but no hidden files or documents."""
+    """A file, or those of a directory and its subdirectories that are not hidden."""
     if not given.is_dir():
         return [given]
     found = [*given.glob("[!._]*"), *given.glob("[!._]*/[!._]*")]
-    return sorted(each for each in found if each.is_file() and not _DOCUMENT.fullmatch(each.name))
+    return sorted(each for each in found if each.is_file())
 
 
 class Client:
@@ -243,7 +239,8 @@ class Client:
             message: The message of the commit.
             progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
         """
-        choices = _choices({each: f"{each}.jsonl" for each in frames}, refs, keys, edges, nodes)
+        files = {name: f"{each}.jsonl" for each in frames for name in (each, f"{each}.jsonl")}
+        choices = _choices(files, refs, keys, edges, nodes)
 
         def contents() -> Iterator[tuple[str, IO[bytes]]]:
             for table, data in frames.items():

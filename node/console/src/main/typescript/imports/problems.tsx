@@ -50,6 +50,11 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
             ];
         case "POSSIBLE_NODES":
             return [`the values of ${column.replace(",", " and ")} could be nodes`, "They stay properties."];
+        case "DROPPED_EDGE":
+            return [
+                `the other reference deletes all ${plural(rows, `${type} relationship`)}`,
+                "Rows that these files lack get no new one.",
+            ];
         case "SHORT_ROW":
             return [`${plural(rows, "row")} with too few fields, ${some}`, "The missing ones are null."];
         case "UNCLEAR_DATE":

@@ -65,6 +65,7 @@ function Column({
     known,
     choice,
     choose,
+    rename,
     chooseKey,
 }: {
     table: ProposedTable;
@@ -77,6 +78,8 @@ function Column({
     known: NodeType | undefined;
     choice: ColumnChoice;
     choose: (choice: ColumnChoice) => void;
+    /** Renames a type without a file, in all columns that refer to it. */
+    rename: (type: string, name: string) => void;
     chooseKey: () => void;
 }) {
     const property = table.columns.find((each) => each.name === column);
@@ -121,12 +124,7 @@ function Column({
                                 of="type"
                                 label={`Node type of ${column}`}
                                 value={reference.target}
-                                onChange={(type) =>
-                                    choose({
-                                        ...choice,
-                                        refersTo: target.startsWith("[") ? `[${typeFor(type)}]` : typeFor(type),
-                                    })
-                                }
+                                onChange={(type) => rename(reference.target, typeFor(type))}
                             />
                         ) : (
                             <b>{reference.target}</b>
@@ -223,6 +221,15 @@ export function TableCard({
     const isEdge = table.ends.length > 0;
     const key = table.columns.filter((each) => table.key.includes(each.property)).map((each) => each.name);
     const ends = [...new Set([...table.references.map((each) => each.column), ...columns])].slice(0, 2);
+    const rename = (type: string, name: string) => {
+        const renamed = table.references
+            .filter((each) => each.target === type)
+            .map(({ column }) => {
+                const own = choice.columns?.[column];
+                return [column, { ...own, refersTo: own?.refersTo?.replace(type, name) ?? name }] as const;
+            });
+        choose({ ...choice, columns: { ...choice.columns, ...Object.fromEntries(renamed) } });
+    };
     /** A relationship refers to nothing but its ends. */
     const connect = (chosen: string[]) =>
         choose({
@@ -268,18 +275,22 @@ export function TableCard({
                     !known &&
                     !table.declared &&
                     ends.map((end, index) => (
-                        <select
-                            key={index}
-                            aria-label={index === 0 ? "Source column" : "Target column"}
-                            value={end}
-                            onChange={({ target: { value } }) =>
-                                connect(ends.map((each, at) => (at === index ? value : each === value ? end : each)))
-                            }
-                        >
-                            {columns.map((column) => (
-                                <option key={column}>{column}</option>
-                            ))}
-                        </select>
+                        <label key={index} className="muted">
+                            {index === 0 ? "from" : "to"}{" "}
+                            <select
+                                aria-label={index === 0 ? "Source column" : "Target column"}
+                                value={end}
+                                onChange={({ target: { value } }) =>
+                                    connect(
+                                        ends.map((each, at) => (at === index ? value : each === value ? end : each)),
+                                    )
+                                }
+                            >
+                                {columns.map((column) => (
+                                    <option key={column}>{column}</option>
+                                ))}
+                            </select>
+                        </label>
                     ))}
                 {isEdge && <span className="muted">{table.ends.join(" → ")}</span>}
                 <span className="space" />
@@ -303,6 +314,7 @@ export function TableCard({
                                     choose={(next) =>
                                         choose({ ...choice, columns: { ...choice.columns, [column]: next } })
                                     }
+                                    rename={rename}
                                     chooseKey={() =>
                                         choose({
                                             ...choice,

@@ -367,8 +367,13 @@ final class ImportFolder implements AutoCloseable {
         return preview(made -> Schemas.print(made.schema()));
     }
 
+    /** The files, without the documents that come with data. */
     List<Path> paths() {
-        return files.keySet().stream().map(this::stored).toList();
+        List<String> data =
+                files.keySet().stream()
+                        .filter(name -> name.startsWith("_") || !ZipArchive.isLeftOut(name))
+                        .toList();
+        return (data.isEmpty() ? files.keySet() : data).stream().map(this::stored).toList();
     }
 
     private <T> T convert(Function<Path, T> conversion) {

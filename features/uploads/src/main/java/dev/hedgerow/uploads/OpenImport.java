@@ -280,6 +280,26 @@ record OpenImport(Schema schema, Map<String, String> by) {
                 .toList();
     }
 
+    private Optional<LabelRule> noteOf(boolean isOfNodes, String name) {
+        return notes().filter(rule -> rule.isOfNodes() == isOfNodes && rule.label().equals(name))
+                .findFirst();
+    }
+
+    private String sourceOf(boolean isOfNodes, String name) {
+        return noteOf(isOfNodes, name).map(LabelRule::argument).orElseGet(() -> unusedSource(name));
+    }
+
+    /**
+     * An open graph does not remember choices, and a table without them would add its rows again.
+     */
+    private void requireNoRelationships(String label) {
+        if (noteOf(false, label).isPresent() && noteOf(true, label).isEmpty()) {
+            throw invalid(
+                    "An earlier import has made relationships of %s, and this one would make nodes: repeat its options, or rename the file"
+                            .formatted(label));
+        }
+    }
+
     /** The file with the key that its label has in the graph, so that none is guessed. */
     InputFile keyed(InputFile file) {
         TableChoice own = file.choice();
@@ -321,17 +341,23 @@ record OpenImport(Schema schema, Map<String, String> by) {
                                 .formatted(type.name(), known.orElseThrow()));
             }
             if (type instanceof NodeType) {
+                requireNoRelationships(type.name());
+            } else if (tables.tables().stream()
+                    .anyMatch(table -> table.type().equals(type.name()))) {
+                added.add(
+                        note(
+                                false,
+                                type.name(),
+                                schema.importedKey(false, type.name()),
+                                sourceOf(false, type.name())));
+            }
+            if (type instanceof NodeType) {
                 added.add(
                         note(
                                 true,
                                 type.name(),
                                 Optional.ofNullable(keys.get(type.name())),
-                                notes().filter(rule ->
-                                                rule.isOfNodes()
-                                                        && rule.label().equals(type.name()))
-                                        .map(LabelRule::argument)
-                                        .findFirst()
-                                        .orElseGet(() -> unusedSource(type.name()))));
+                                sourceOf(true, type.name())));
             }
         }
         keys.putAll(by);

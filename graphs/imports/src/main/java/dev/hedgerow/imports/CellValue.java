@@ -11,12 +11,15 @@ import dev.hedgerow.imports.column.NonFinite;
 import dev.hedgerow.imports.column.NumberDoubt;
 import dev.hedgerow.imports.column.ShapeProfile;
 import dev.hedgerow.imports.column.ValueFormat;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -282,7 +285,17 @@ final class CellValue {
     /** The values of a cell that name nodes: the elements of a list, or the cell itself. */
     static List<?> references(ColumnProfile column, @Nullable Object cell) {
         if (cell instanceof String text && column.shapes().separator().isPresent()) {
-            return ShapeProfile.split(text, column.shapes().separator().get());
+            List<String> parts = ShapeProfile.split(text, column.shapes().separator().get());
+            if (!parts.isEmpty() && parts.getLast().contains(column.shapes().separator().get())) {
+                throw HedgerowException.of(
+                        Failure.LIMIT_EXCEEDED,
+                        "A cell of '%s' has more than %,d values: write them as rows of their own"
+                                .formatted(column.name(), ShapeProfile.PARTS_MAX));
+            }
+            return parts;
+        }
+        if (cell instanceof List<?> list && column.shapes().separator().isPresent()) {
+            return list.stream().filter(Objects::nonNull).toList();
         }
         List<?> elements =
                 cell instanceof List<?> || column.shapes().areLists() || "{}".equals(cell)

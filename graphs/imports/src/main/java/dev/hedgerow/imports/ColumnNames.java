@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.WordNames;
+import dev.hedgerow.schema.EntityType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +27,9 @@ final class ColumnNames {
     static final String SOURCE_FILE = "source_file";
 
     static final String ROW_NUMBER = "row_number";
+
+    /** The description of a node type without a file. */
+    static final String VALUES = "values of references";
 
     private static final String COLUMN = "column ";
     private static final String COLUMNS = ", columns ";
@@ -105,6 +109,10 @@ final class ColumnNames {
     /** The description of a property with amounts of a currency. */
     static String currency(String currency) {
         return CURRENCY + currency;
+    }
+
+    static boolean hasOnlyValues(EntityType type) {
+        return type.description().equals(Optional.of(VALUES));
     }
 
     /** The file that a description names. */

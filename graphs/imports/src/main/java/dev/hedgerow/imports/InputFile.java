@@ -165,12 +165,16 @@ public record InputFile(
      * A table, and perhaps one of its columns.
      *
      * @param table the name of its file or type, also in the plural
-     * @param isList as the target of a reference: whether a cell has several values, with a
-     *     separator
+     * @param separator as the target of a reference, present if a cell has several values. An empty
+     *     string leaves it to the cells
      */
-    public record TableColumn(String table, Optional<String> column, boolean isList) {
+    public record TableColumn(String table, Optional<String> column, Optional<String> separator) {
         public TableColumn(String table, Optional<String> column) {
-            this(table, column, false);
+            this(table, column, Optional.empty());
+        }
+
+        public boolean isList() {
+            return separator.isPresent();
         }
 
         /** As the target of a reference: the column refers to nothing. */
@@ -182,8 +186,12 @@ public record InputFile(
          */
         public static TableColumn parse(String text) {
             if (text.matches("\\[[^\\[].*]")) {
-                TableColumn element = parse(text.substring(1, text.length() - 1));
-                return new TableColumn(element.table, element.column, true);
+                int end = text.length() - (text.matches(".{2,}[|;,/ ]]") ? 2 : 1);
+                TableColumn element = parse(text.substring(1, end));
+                return new TableColumn(
+                        element.table,
+                        element.column,
+                        Optional.of(text.substring(end, text.length() - 1)));
             }
             int dot = text.lastIndexOf('.');
             // A column can have dots too, after the ending of a file.
@@ -200,7 +208,8 @@ public record InputFile(
 
         /** The inverse of {@link #parse}. */
         public String text() {
-            return (isList ? "[%s]" : "%s").formatted(table + column.map("."::concat).orElse(""));
+            String name = table + column.map("."::concat).orElse("");
+            return separator.map(each -> "[" + name + each + "]").orElse(name);
         }
 
         /** Whether it is written like a type, which the import creates if there is none. */
@@ -257,7 +266,7 @@ public record InputFile(
                 new TableChoice(Optional.empty(), false, List.of(), Map.of(), Map.of());
 
         public TableChoice {
-            key = List.copyOf(key);
+            key = key.stream().distinct().toList();
             ends = List.copyOf(ends);
             if (!ends.isEmpty()) {
                 checkEnds(isNode, ends, references);
@@ -281,7 +290,7 @@ public record InputFile(
                     || !refersOnlyByEnds) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
-                        "The rows cannot be edges between %s: name two different columns, which each refer to one node. Rows with more references must be nodes"
+                        "The rows cannot be edges between %s: do not make them nodes too, and name two different columns, which each refer to one node. Rows with more references must be nodes"
                                 .formatted(ends));
             }
         }

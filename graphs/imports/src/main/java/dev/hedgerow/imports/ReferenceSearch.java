@@ -236,7 +236,9 @@ final class ReferenceSearch {
                                                     && other.by.isPresent() == best.by.isPresent()
                                                     && other.matches == best.matches
                                                     && !other.target.type.equals(best.target.type));
-            case SELF, TYPE_NAME, KEY_NAME -> true;
+            // So many unknown values are more likely the keys of a second table than missing rows.
+            case SELF, TYPE_NAME, KEY_NAME ->
+                    best.values - best.matches <= Math.max(Drafts.ROWS_FOR_A_KEY, best.values / 5);
         };
     }
 

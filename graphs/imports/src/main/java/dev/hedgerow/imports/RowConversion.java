@@ -94,6 +94,10 @@ final class RowConversion {
         if (!synced.isEmpty() && options.missing() == MissingNodes.CREATE) {
             sources.add(written("kept nodes", output -> keep(synced, output)));
         }
+        current.filter(_ -> options.sync())
+                .ifPresent(graph ->
+                        sources.add(
+                                written("nodes of values", output -> keepValues(graph, output))));
         Map<End, Reference> references = new LinkedHashMap<>();
         ends.forEach(end -> references.put(end.end(), end.reference()));
         return new ConvertedRows(
@@ -109,7 +113,9 @@ final class RowConversion {
                 layouts.stream().filter(each -> each.type().equals(type)).toList();
         // a created node would make a sync delete all others of a type without a table
         boolean creates =
-                options.missing() == MissingNodes.CREATE && (!tables.isEmpty() || !options.sync());
+                ColumnNames.hasOnlyValues(type)
+                        || (options.missing() == MissingNodes.CREATE
+                                && (!tables.isEmpty() || !options.sync()));
         return new EndColumn.Targets(
                 new LongSet(tables.stream().mapToLong(each -> each.table().rows()).sum()),
                 new LongSet(),
@@ -169,6 +175,24 @@ final class RowConversion {
                                             Optional.empty(),
                                             Map.of(property, key)));
                         });
+    }
+
+    /** With a new node of a type without a file, a sync would delete the others. */
+    private void keepValues(CurrentGraph graph, Consumer<Row> output) {
+        List<String> types =
+                targets.keySet().stream()
+                        .filter(ColumnNames::hasOnlyValues)
+                        .filter(type ->
+                                layouts.stream().noneMatch(each -> each.type().equals(type)))
+                        .map(NodeType::name)
+                        .toList();
+        if (!types.isEmpty()) {
+            graph.read(row -> {
+                if (row instanceof Row.NodeRow node && types.contains(node.type())) {
+                    output.accept(node);
+                }
+            });
+        }
     }
 
     /** Rows that come from the export, as JSONL. A batch could not have an operation. */

@@ -57,6 +57,8 @@ public record RowProblem(
         POSSIBLE_NODES,
         /** The row has fewer fields than the header, and the missing ones are null. */
         SHORT_ROW,
+        /** Another reference takes the place of the edge's type, so the edge is deleted. */
+        DROPPED_EDGE,
         /** The dates can begin with the day or the month. They stay text. */
         UNCLEAR_DATE,
         /** The first line looks like the others, and is read as a row. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
@@ -36,19 +37,24 @@ final class SchemaExtension {
     private final Set<String> taken = new HashSet<>();
 
     private final List<TableProfile> tables;
+
+    /** By name, the edge types that a correction removes. */
+    private final Map<String, TableLayout> dropped = new TreeMap<>();
+
     private final RowProblems problems;
 
     SchemaExtension(Schema schema, List<TableProfile> tables, RowProblems problems) {
         this.problems = problems;
-        this.schema = corrected(schema, tables);
+        this.schema = corrected(schema, tables, dropped);
         Stream.concat(schema.nodes().stream(), schema.edges().stream())
                 .forEach(type -> taken.add(type.declaredName()));
         this.tables = tables;
     }
 
     /** The schema without the edge types of references that are now chosen otherwise. */
-    private static Schema corrected(Schema schema, List<TableProfile> tables) {
-        var edges = new ArrayList<>(schema.edges());
+    private static Schema corrected(
+            Schema schema, List<TableProfile> tables, Map<String, TableLayout> dropped) {
+
         for (TableProfile table : tables) {
             TableLayout.of(schema, table, false)
                     .filter(layout -> !layout.isEdge())
@@ -59,14 +65,30 @@ final class SchemaExtension {
                                             layout.endOf(column)
                                                     .filter(_ ->
                                                             !layout.agrees(schema, column, chosen))
-                                                    .ifPresent(end -> edges.remove(end.edge()))));
+                                                    .ifPresent(end ->
+                                                            dropped.put(
+                                                                    end.edge().name(), layout))));
         }
+        List<EdgeType> edges =
+                schema.edges().stream().filter(edge -> !dropped.containsKey(edge.name())).toList();
         return new Schema(
                 schema.version(), schema.nextNumber(), schema.interfaces(), schema.nodes(), edges);
     }
 
     /** The schema with all that the tables need. */
     Schema extended(CurrentGraph current) {
+        if (!dropped.isEmpty()) {
+            current.read(row -> {
+                if (row instanceof Row.EdgeRow edge && dropped.containsKey(edge.type())) {
+                    problems.of(
+                                    RowProblem.Kind.DROPPED_EDGE,
+                                    dropped.get(edge.type()),
+                                    "",
+                                    edge.type())
+                            .add(() -> edge.from().getFirst());
+                }
+            });
+        }
         List<TableLayout> layouts = new ArrayList<>();
         List<TableProfile> unknown = new ArrayList<>();
         for (TableProfile table : tables) {
@@ -159,7 +181,9 @@ final class SchemaExtension {
         Optional<TableLayout> layout =
                 layouts.stream().filter(each -> each.type().equals(type)).findFirst();
         if (layout.isEmpty()) {
-            return properties;
+            return ColumnNames.hasOnlyValues(type)
+                    ? properties.stream().map(each -> widened(each, type, layouts)).toList()
+                    : properties;
         }
         List<Property> changed = new ArrayList<>();
         for (Property property : properties) {
@@ -193,6 +217,21 @@ final class SchemaExtension {
             }
         }
         return changed;
+    }
+
+    /** The key of a type without a file must hold the values of all columns that refer to it. */
+    private static Property widened(Property property, EntityType type, List<TableLayout> layouts) {
+        return layouts.stream()
+                .flatMap(layout -> layout.ends().stream())
+                .filter(end ->
+                        end.target().equals(type)
+                                && end.property().equals(property)
+                                && !end.column().shapes().areLists())
+                .flatMap(end -> wider(property.type(), end.column(), true).stream())
+                .filter(wide -> wide != property.type())
+                .findFirst()
+                .map(wide -> SchemaEdit.typed(property, wide))
+                .orElse(property);
     }
 
     /** Whether the property is as an import proposes one. What somebody has declared stays. */

@@ -44,9 +44,12 @@ final class SchemaText {
 
     private void node(TableDraft draft) {
         String file =
-                draft.profile.files().isEmpty()
-                        ? ""
-                        : " @description(%s)".formatted(quoted(ColumnNames.file(file(draft))));
+                " @description(%s)"
+                        .formatted(
+                                quoted(
+                                        draft.profile.files().isEmpty()
+                                                ? ColumnNames.VALUES
+                                                : ColumnNames.file(file(draft))));
         text.append("\nnode %s%s {%n".formatted(Schemas.quoted(draft.type), file));
         // the edge has the value of a reference, unless the key needs it
         properties(draft, name -> draft.isReference(name) && !draft.key.contains(name));

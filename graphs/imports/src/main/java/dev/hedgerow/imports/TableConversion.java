@@ -19,6 +19,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.ValueType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -354,7 +355,15 @@ final class TableConversion {
 
         /** Whether the node that a value names exists or is created. */
         private boolean hasTarget(References each, int row, int at) {
-            if (Cells.isNullWord(each.cells, at) && !each.column.hasNode(each.keys, at)) {
+            // NA is Namibia, and only a file of the nodes could show that it is not.
+            TableLayout.End end = each.column.end();
+            boolean isName =
+                    ColumnNames.hasOnlyValues(end.target())
+                            && end.property().type() == ValueType.Scalar.STRING
+                            && !each.keys.isNull(at);
+            if (!isName
+                    && Cells.isNullWord(each.cells, at)
+                    && !each.column.hasNode(each.keys, at)) {
                 return false;
             }
             if (each.keys.isNull(at)) {

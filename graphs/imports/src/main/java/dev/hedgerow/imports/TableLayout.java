@@ -290,7 +290,15 @@ final class TableLayout {
         }
         ColumnNames.separatorOf(described)
                 .ifPresent(separator ->
-                        table.column(column).ifPresent(each -> each.shapes().splitAt(separator)));
+                        table.column(column)
+                                .filter(_ ->
+                                        table.choice()
+                                                .references()
+                                                .getOrDefault(column, InputFile.TableColumn.NONE)
+                                                .separator()
+                                                .orElse("")
+                                                .isEmpty())
+                                .ifPresent(each -> each.shapes().splitAt(separator)));
         return new End(
                 edge,
                 target,
@@ -367,12 +375,13 @@ final class TableLayout {
                 ? endOf(column).isEmpty()
                 : endOf(column)
                         .filter(end -> targets(schema, chosen).contains(end.target()))
-                        .filter(end ->
-                                chosen.isList()
-                                        == end.edge()
-                                                .description()
-                                                .flatMap(ColumnNames::separatorOf)
-                                                .isPresent())
+                        .filter(end -> {
+                            Optional<String> own =
+                                    end.edge().description().flatMap(ColumnNames::separatorOf);
+                            return own.equals(chosen.separator())
+                                    || (own.isPresent()
+                                            && chosen.separator().equals(Optional.of("")));
+                        })
                         .filter(end ->
                                 chosen.column()
                                         .map(name ->
@@ -410,7 +419,7 @@ final class TableLayout {
                     }
                     if (!agrees(schema, column, chosen)) {
                         throw contradiction(
-                                "another reference in '%s'".formatted(column), isStored);
+                                "another use of the column '%s'".formatted(column), isStored);
                     }
                 });
         List<String> own =

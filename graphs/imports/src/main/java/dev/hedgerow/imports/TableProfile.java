@@ -20,10 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +52,6 @@ final class TableProfile {
                     "email",
                     "ref");
 
-    private static final List<String> SEPARATORS = List.of("|", ";", ",");
     private static final int NAMED_AFTER_TYPE = 100;
     private static final int NAMED_KEY = 40;
     private static final int FIRST_COLUMN = 20;
@@ -118,36 +115,34 @@ final class TableProfile {
                         table.column(name)
                                 .filter(_ -> target.isList())
                                 .ifPresent(column ->
-                                        column.shapes().splitAt(table.separator(column))));
+                                        column.shapes()
+                                                .splitAt(
+                                                        target.separator()
+                                                                .filter(each -> !each.isEmpty())
+                                                                .orElseGet(() ->
+                                                                        table.separator(column)))));
         return table;
     }
 
     /**
-     * The separator of a column's lists. A comma comes last, because the elements can have one too.
+     * The separator of a column's lists. Their elements can have commas, so a rarer semicolon wins.
      */
     String separator(ColumnProfile column) {
-        var found = new TreeSet<Integer>(List.of(SEPARATORS.size() - 1));
-        var _ =
-                readWhile(
-                        ReferenceSearch.STEP,
-                        List.of(column.name()),
-                        batch -> {
-                            RawVector cells = cells(batch, column.name());
-                            for (int i = 0; i < SEPARATORS.size(); i++) {
-                                String separator = SEPARATORS.get(i);
-                                long count =
-                                        IntStream.range(0, cells.size())
-                                                .filter(row ->
-                                                        cells.raw(row) instanceof String text
-                                                                && text.contains(separator))
-                                                .count();
-                                if (100 * count > cells.size()) {
-                                    found.add(i);
-                                }
+        var counts = new long[Byte.MAX_VALUE + 1];
+        read(
+                ReferenceSearch.STEP,
+                List.of(column.name()),
+                batch -> {
+                    RawVector cells = cells(batch, column.name());
+                    for (int row = 0; row < cells.size(); row++) {
+                        if (cells.kind(row) == RawVector.Kind.TEXT) {
+                            for (int at = cells.textFrom(row); at < cells.textTo(row); at++) {
+                                counts[Math.max(0, cells.text()[at])]++;
                             }
-                            return false;
-                        });
-        return SEPARATORS.get(found.first());
+                        }
+                    }
+                });
+        return counts['|'] > 0 ? "|" : 3 * counts[';'] > counts[','] ? ";" : ",";
     }
 
     /** The given decimal mark, or else one that the columns agree on, decides what 1.000 is. */

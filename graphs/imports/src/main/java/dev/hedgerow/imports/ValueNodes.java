@@ -147,6 +147,9 @@ final class ValueNodes {
                         Comparator.comparing(Sample::isId)
                                 .thenComparing(each -> each.hashes().size())
                                 .reversed()));
+        // With one type for tourney_id and tourney_name, each row would connect them.
+        var types = new HashSet<String>();
+        offers.removeIf(each -> !types.add(targetOf(each, table)));
         Stream.concat(
                         offers.stream().filter(each -> each.size() > 1).limit(2),
                         offers.stream().filter(each -> each.size() == 1))
@@ -168,7 +171,7 @@ final class ValueNodes {
         return new TableColumn(
                         type.equals(table.shortType()) ? type + "Value" : type,
                         Optional.empty(),
-                        columns.getFirst().isList())
+                        Optional.of("").filter(_ -> columns.getFirst().isList()))
                 .text();
     }
 
@@ -200,7 +203,7 @@ final class ValueNodes {
                         });
         ImportResources.account().reserve(HASH_BYTES * Math.max(whole.size(), parts.size()));
         // Names and addresses have a comma or two.
-        return lengths.getMax() > (separator.equals(",") ? 2 : 1)
+        return lengths.getMax() > (separator.equals(",") ? 3 : 1)
                         && lengths.getMin() < lengths.getMax()
                         && lengths.getAverage() > 1.05
                 ? new Sample(column.name(), parts, lengths.getSum(), true)

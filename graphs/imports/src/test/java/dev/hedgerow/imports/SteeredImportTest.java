@@ -142,6 +142,8 @@ class SteeredImportTest {
                 .matches(edge -> edge.to().name().equals("Stall"));
         assertThat(rows(other)).contains("'type':'Stall'").doesNotContain("shop_id", "delete");
         assertThat(none.schema().edges()).isEmpty();
+        assertThat(none.problems())
+                .anyMatch(each -> each.kind() == RowProblem.Kind.DROPPED_EDGE && each.rows() == 2);
         assertThat(rows(none)).contains("'shop_id':1");
     }
 
@@ -180,6 +182,48 @@ class SteeredImportTest {
         assertThat(rows(first)).contains("'to':'Lee, Ann'", "'to':'Bob'");
         assertThat(rows(after(first, file("films.csv", "id,cast\n2,\"Doe, Jo\"\n"))))
                 .contains("'from':2,'to':'Doe, Jo'");
+    }
+
+    @Test
+    void everyValueOfAColumnBecomesANode() throws IOException {
+        Proposal numbers = propose(ref(file("a.csv", "id,code\n1,7\n"), "code", "Code"));
+
+        assertThat(rows(propose(ref(file("b.csv", "id,land\n1,NA\n2,DE\n"), "land", "Land"))))
+                .contains("'to':'NA'");
+        assertThat(rows(after(numbers, file("a.csv", "id,code\n1,A7\n")))).contains("'to':'A7'");
+        assertThat(
+                        rows(
+                                propose(
+                                        ref(
+                                                file(
+                                                        "c.jsonl",
+                                                        "{\"id\": 1, \"cast\": [\"a\", null]}"),
+                                                "cast",
+                                                "[P]"))))
+                .contains("'to':'a'");
+        assertThat(rows(propose(ref(file("d.csv", "id,cast\n1,a/b;c\n"), "cast", "[P/]"))))
+                .contains("'to':'b;c'");
+    }
+
+    @Test
+    void syncCreatesTheNodesOfNewValuesAndKeepsTheOthers() throws IOException {
+        Proposal first = propose(ref(file("a.csv", "id,land\n1,DE\n"), "land", "Land"));
+        Path export = Files.writeString(folder.resolve("export"), ConvertedText.of(first));
+        var sync =
+                new ImportOptions(
+                        ImportOptions.RepeatedKeys.LAST,
+                        ImportOptions.MissingNodes.SKIP,
+                        true,
+                        Optional.of(export));
+
+        Proposal second =
+                Proposal.of(
+                        List.of(file("a.csv", "id,land\n1,FR\n")),
+                        first.schema(),
+                        sync,
+                        Files.createTempDirectory(folder, "out"));
+
+        assertThat(rows(second)).contains("'to':'FR'", "'name':'FR'", "'name':'DE'");
     }
 
     @Test

@@ -39,13 +39,13 @@ final class FileOptions {
             names = "--key",
             paramLabel = "FILE=COLUMN,…",
             description = "The columns that identify the rows of a file")
-    Map<String, String> keys = new LinkedHashMap<>();
+    List<String> keys = new ArrayList<>();
 
     @Option(
             names = "--edge",
             paramLabel = "FILE=FROM,TO",
             description = "Make the rows of a file relationships between two columns")
-    Map<String, String> edges = new LinkedHashMap<>();
+    List<String> edges = new ArrayList<>();
 
     @Option(
             names = "--node",
@@ -103,8 +103,7 @@ final class FileOptions {
 
     boolean isGivenBesidesSeparator() {
         return isOnlyForCsv()
-                || !Stream.of(references, nodes, keys.keySet(), edges.keySet())
-                        .allMatch(Collection::isEmpty)
+                || !Stream.of(references, nodes, keys, edges).allMatch(Collection::isEmpty)
                 || dateOrder != null
                 || skipBadRows;
     }
@@ -191,14 +190,27 @@ final class FileOptions {
     }
 
     private static List<String> columns(
-            Map<String, String> byFile, InputFile file, List<InputFile> files) {
-        var columns = new ArrayList<String>();
-        byFile.forEach((name, list) -> {
-            if (means(new TableColumn(name, Optional.empty()), file, files)) {
-                columns.addAll(split(list, file));
+            List<String> options, InputFile file, List<InputFile> files) {
+        List<String> columns = List.of();
+        for (String option : options) {
+            String[] sides = option.split("=", 2);
+            if (sides.length < 2) {
+                throw UsageErrors.of(
+                        "'%s' does not name a file and its columns: expected FILE=COLUMN,…"
+                                .formatted(option));
             }
-        });
+            if (means(new TableColumn(sides[0], Optional.empty()), file, files)) {
+                if (!columns.isEmpty()) {
+                    throw twice(file.name());
+                }
+                columns = split(sides[1], file);
+            }
+        }
         return columns;
+    }
+
+    private static RuntimeException twice(String subject) {
+        return UsageErrors.of("Two options decide the same about %s: keep one".formatted(subject));
     }
 
     /** A comma separates columns, unless one has it in its name. */
@@ -219,8 +231,11 @@ final class FileOptions {
                                 .formatted(option));
             }
             if (means(source, file, files)) {
-                split(source.column().get(), file)
-                        .forEach(column -> chosen.put(column, TableColumn.parse(sides[1])));
+                for (String column : split(source.column().get(), file)) {
+                    if (chosen.put(column, TableColumn.parse(sides[1])) != null) {
+                        throw twice(column);
+                    }
+                }
             }
         }
         return chosen;

@@ -256,30 +256,39 @@ final class ProposalText {
                             "%s with spaces around the key in %s, such as %s; the spaces are removed"
                                     .formatted(rows, column, examples);
                     case POSSIBLE_REFERENCE, POSSIBLE_NODES -> possibleReference(problem);
+                    case DROPPED_EDGE ->
+                            "the other reference deletes all %s, also those of rows that these files lack"
+                                    .formatted(TextFormat.plural(problem.rows(), type + " edge"));
                     case SHORT_ROW ->
                             "%s with too few fields, such as %s; the missing ones are null"
                                     .formatted(rows, examples);
                     case UNCLEAR_DATE ->
                             column
                                     + " has dates that can begin with the day or the month; it stays a string without --date-order";
-                    case NO_HEADER ->
-                            "the first line is read as a row; name the columns with --columns, or use --header";
-                    case UNCLEAR_HEADER ->
-                            "the first line is read as the header, but can be a row; then use --no-header";
-                    case BAD_ROW ->
-                            "skipped %s that cannot be read, such as %s".formatted(rows, examples);
-                    case SEVERAL_LABELS ->
-                            rows
-                                    + " with several labels; the first is the type, and a property has all";
-                    case UNDIRECTED ->
-                            rows
-                                    + " without a direction; each edge is stored once, so match it with -[]-";
-                    case MARKUP -> rows + " with nested XML, such as a drawing, which is left out";
+                    case NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP ->
+                            ofReader(problem.kind(), rows, examples);
                     case UNCLEAR_NUMBER -> unclear(column, type, examples);
                     case MIXED_CURRENCIES ->
                             "%s has different currencies, or only some values have one, such as %s; its type is %s"
                                     .formatted(column, examples, type);
                 };
+    }
+
+    /** What the reader of a file has found. */
+    private static String ofReader(RowProblem.Kind kind, String rows, String examples) {
+        return switch (kind) {
+            case NO_HEADER ->
+                    "the first line is read as a row; name the columns with --columns, or use --header";
+            case UNCLEAR_HEADER ->
+                    "the first line is read as the header, but can be a row; then use --no-header";
+            case BAD_ROW -> "skipped %s that cannot be read, such as %s".formatted(rows, examples);
+            case SEVERAL_LABELS ->
+                    rows + " with several labels; the first is the type, and a property has all";
+            case UNDIRECTED ->
+                    rows + " without a direction; each edge is stored once, so match it with -[]-";
+            case MARKUP -> rows + " with nested XML, such as a drawing, which is left out";
+            default -> throw new IllegalArgumentException("Not of a reader: " + kind);
+        };
     }
 
     private static String unclear(String column, String type, String examples) {

@@ -22,6 +22,9 @@ public final class ShapeProfile {
             Pattern.compile("\\G(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\\s\"\\\\{},]++))(?:,(?!$)|$)");
     private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
 
+    /** Of one string that is split. */
+    public static final int PARTS_MAX = 10_000;
+
     private boolean areUuids = true;
     private boolean areJson = true;
     private boolean areLists = true;
@@ -119,9 +122,12 @@ public final class ShapeProfile {
         return separator;
     }
 
-    /** The parts of a string, without the spaces around them. */
+    /**
+     * The parts of a string, without the spaces around them. After {@link #PARTS_MAX}, the rest is
+     * one.
+     */
     public static List<String> split(String text, String separator) {
-        return Stream.of(text.split(Pattern.quote(separator), -1))
+        return Stream.of(text.split(Pattern.quote(separator), PARTS_MAX + 1))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
                 .toList();

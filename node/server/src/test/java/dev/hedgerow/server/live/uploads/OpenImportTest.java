@@ -132,6 +132,21 @@ final class OpenImportTest {
     }
 
     @Test
+    void tableOfRelationshipsNeedsItsChoicesAgain() {
+        String table = "home,away\na,b\n";
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        ok(
+                update(
+                        Map.of(
+                                "files",
+                                Map.of("games.csv", Map.of("ends", List.of("home", "away")))),
+                        "games.csv",
+                        table));
+
+        assertThat(update(Map.of(), "games.csv", table).body()).contains("repeat its options");
+    }
+
+    @Test
     void formatWithoutStableIdsNeedsKeysWhichTheGraphRemembers() {
         create(Map.of(), "a.cypher", "CREATE (:P {k: 1, a: 1});");
 
