@@ -141,6 +141,52 @@ def test_deleted_island_renames_no_community(graph: hedgerow.Graph, name: str) -
     assert call(graph, name, "community").items() < more.items()
 
 
+@pytest.mark.parametrize("direction", ["OUTGOING", "INCOMING", "BOTH"])
+@pytest.mark.parametrize("weight", [None, "w"])
+def test_betweenness(graph: hedgerow.Graph, direction: str, weight: str | None) -> None:
+    """A length is above 0. The weights are quarters, so paths tie exactly."""
+    branch = f"lengths-{direction}-{weight}".lower()
+    graph.create_branch(branch, at="v1")
+    graph.query("MATCH (:N)-[e:E]->(:N) SET e.w = e.w + 0.25", at=branch)
+    edges = (undirected() if direction == "BOTH" else MODEL).copy()
+    for _, _, data in edges.edges(data=True):
+        data["w"] += 0.25
+    for normalized in True, False:
+        rows = graph.query(
+            "CALL hedgerow.algo.betweenness($o) YIELD node, score RETURN node.k, score",
+            {"o": CHOSEN | {"weight": weight, "direction": direction, "normalized": normalized}},
+            at=branch,
+        )
+        expected = nx.betweenness_centrality(edges, normalized=normalized, weight=weight)
+        assert {row[0]: row[1] for row in rows} == pytest.approx(expected, rel=1e-9, abs=1e-12)
+
+    orientation = {"OUTGOING": "NATURAL", "INCOMING": "REVERSE", "BOTH": "UNDIRECTED"}[direction]
+    rows = graph.query(
+        "CALL gds.graph.project('g', 'N', {E: {orientation: $o, properties: 'w'}}) YIELD nodeCount"
+        " CALL gds.betweenness.stream('g', {relationshipWeightProperty: $w}) YIELD nodeId, score"
+        " RETURN gds.util.asNode(nodeId).k, score",
+        {"o": orientation, "w": weight},
+        at=branch,
+    )
+    assert {row[0]: row[1] for row in rows} == pytest.approx(expected, rel=1e-9, abs=1e-12)
+
+
+def test_sampled_betweenness_has_no_bias(graph: hedgerow.Graph) -> None:
+    exact = call(graph, "betweenness", "score", samples=1_000)
+    runs = [call(graph, "betweenness", "score", samples=60, seed=seed) for seed in range(100)]
+
+    assert exact == pytest.approx(nx.betweenness_centrality(MODEL))
+    assert runs[1] != runs[0] == call(graph, "betweenness", "score", samples=60)
+    mean = {node: np.mean([run[node] for run in runs]) for node in exact}
+    assert mean == pytest.approx(exact, abs=max(exact.values()) / 10)
+    assert sum(mean.values()) == pytest.approx(sum(exact.values()), rel=0.05)
+
+
+def test_betweenness_rejects_a_length_of_zero(graph: hedgerow.Graph) -> None:
+    with pytest.raises(hedgerow.HedgerowError, match="adds nothing"):
+        call(graph, "betweenness", "score", weight="w")
+
+
 def test_components(graph: hedgerow.Graph) -> None:
     expected = set(map(frozenset, nx.weakly_connected_components(MODEL)))
     assert groups(call(graph, "components", "component")) == expected
@@ -259,5 +305,14 @@ def test_analyze_writes_to_a_branch(graph: hedgerow.Graph, node: Node) -> None:
         "CALL hedgerow.algo.pageRank() YIELD node, score"
         " WHERE abs(node.pagerank - score) < 1e-8 RETURN count(*)",
         at="analysis/pagerank",
+    )
+    assert equal.scalar() == len(MODEL) + 2
+
+    options = ["--direction", "both", "--samples", "50"]
+    subprocess.run([*command, f"{graph.name}@v1", "betweenness", *options], check=True)
+    equal = graph.query(
+        "CALL hedgerow.algo.betweenness({direction: 'BOTH', samples: 50}) YIELD node, score"
+        " WHERE abs(node.betweenness - score) < 1e-12 RETURN count(*)",
+        at="analysis/betweenness",
     )
     assert equal.scalar() == len(MODEL) + 2

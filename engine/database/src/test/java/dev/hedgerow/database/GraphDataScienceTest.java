@@ -163,6 +163,16 @@ final class GraphDataScienceTest {
                                 .containsExactly(expected, offset(1e-8)));
     }
 
+    @Test
+    void betweennessCountsParallelRelationshipsOnce() {
+        Session session = small(false);
+        session.run("CALL gds.graph.project('g', '*', '*')");
+        session.run("CALL gds.betweenness.write('g', {writeProperty: 'rank'})");
+
+        assertThat(rows(session, "MATCH (p:P) RETURN p.rank ORDER BY p.k"))
+                .isEqualTo("[[1.0], [3.0], [5.0], [3.0], [0.0], [0.0]]");
+    }
+
     private static List<List<Integer>> clusters(int nodes, Random random) {
         return IntStream.range(0, 3 * nodes)
                 .mapToObj(_ -> {

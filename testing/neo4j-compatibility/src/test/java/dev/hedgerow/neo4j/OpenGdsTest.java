@@ -143,6 +143,32 @@ final class OpenGdsTest {
         }
     }
 
+    /** OpenGDS counts a path for each parallel relationship, so these projections have none. */
+    @Test
+    void betweennessOfRandomGraphsIsEqual() {
+        load(new Random(Seeds.next()), 60);
+        both("MATCH ()-[r:R]->() SET r.w = r.w + 1");
+        for (String orientation : List.of("NATURAL", "UNDIRECTED")) {
+            both(
+                    "CALL gds.graph.project('g', '*', {R: {orientation: '%s', aggregation: 'MIN', properties: 'w'}})"
+                            .formatted(orientation));
+            for (String options : List.of("", "relationshipWeightProperty: 'w'")) {
+                String cypher =
+                        "CALL gds.betweenness.stream('g', {%s})".formatted(options)
+                                + BY_NODE.formatted("score");
+                Function<Driver, double[]> scores =
+                        driver ->
+                                run(driver, cypher).stream()
+                                        .mapToDouble(row -> row.get(0).asDouble())
+                                        .toArray();
+                assertThat(scores.apply(ours))
+                        .as("%s %s", orientation, options)
+                        .containsExactly(scores.apply(theirs), offset(1e-6));
+            }
+            both("CALL gds.graph.drop('g')");
+        }
+    }
+
     private static void comparePageRank(String projection, String options) {
         String call = "MATCH (a {k: 0}), (b {k: 1}) CALL gds.pageRank.%s('g', {" + options + "})";
         Function<Driver, double[]> scores =
@@ -177,7 +203,7 @@ final class OpenGdsTest {
                                 .sorted()
                                 .toList();
         compare(PROJECTIONS.get(3), columns);
-        for (String algorithm : List.of("pageRank", "wcc", "leiden", "louvain")) {
+        for (String algorithm : List.of("pageRank", "betweenness", "wcc", "leiden", "louvain")) {
             for (String mode :
                     List.of("stream('g')", "stats('g')", "write('g', {writeProperty: 'c'})")) {
                 compare("CALL gds.%s.%s".formatted(algorithm, mode), columns);

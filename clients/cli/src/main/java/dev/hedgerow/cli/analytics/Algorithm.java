@@ -7,6 +7,7 @@ import java.util.Optional;
 /** What {@code analyze} computes. */
 enum Algorithm {
     PAGE_RANK("pageRank", "score", "F64", "weight damping iterations"),
+    BETWEENNESS("betweenness", "score", "F64", "weight direction samples"),
     COMPONENTS("components", "component", "I64", ""),
     LEIDEN("leiden", "community", "I64", "weight iterations"),
     LOUVAIN("louvain", "community", "I64", "weight"),
@@ -30,6 +31,7 @@ enum Algorithm {
         }
         return switch (name) {
             case "pagerank" -> PAGE_RANK;
+            case "betweenness" -> BETWEENNESS;
             case "components" -> COMPONENTS;
             case "communities" ->
                     switch (method.orElse("leiden")) {
@@ -42,7 +44,7 @@ enum Algorithm {
                     };
             default ->
                     throw UsageErrors.of(
-                            "'%s' is not an algorithm: expected pagerank, components or communities"
+                            "'%s' is not an algorithm: expected pagerank, betweenness, components or communities"
                                     .formatted(name));
         };
     }
@@ -52,6 +54,10 @@ enum Algorithm {
     }
 
     String defaultProperty() {
-        return this == PAGE_RANK ? "pagerank" : column;
+        return switch (this) {
+            case PAGE_RANK -> "pagerank";
+            case BETWEENNESS -> "betweenness";
+            default -> column;
+        };
     }
 }

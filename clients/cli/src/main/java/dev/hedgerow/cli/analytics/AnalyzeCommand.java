@@ -31,10 +31,10 @@ public final class AnalyzeCommand {
 
     @Command(
             name = "analyze",
-            description = "Write PageRank, components or communities to a new branch")
+            description = "Write PageRank, betweenness, components or communities to a new branch")
     int analyze(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress address,
-            @Parameters(paramLabel = "pagerank|components|communities") String name,
+            @Parameters(paramLabel = "pagerank|betweenness|components|communities") String name,
             @Option(names = "--labels", paramLabel = "A,B", description = "Default: all nodes")
                     Optional<String> labels,
             @Option(
@@ -49,6 +49,16 @@ public final class AnalyzeCommand {
             @Option(names = "--iterations", paramLabel = "N", description = "At most so many")
                     Optional<Long> iterations,
             @Option(
+                            names = "--direction",
+                            paramLabel = "D",
+                            description = "Of betweenness: outgoing (default) or both")
+                    Optional<String> direction,
+            @Option(
+                            names = "--samples",
+                            paramLabel = "N",
+                            description = "Estimate betweenness from N sources")
+                    Optional<Long> samples,
+            @Option(
                             names = "--method",
                             paramLabel = "NAME",
                             description =
@@ -62,7 +72,7 @@ public final class AnalyzeCommand {
             @Option(
                             names = "--property",
                             paramLabel = "NAME",
-                            description = "Default: pagerank, component or community")
+                            description = "Default: pagerank, betweenness, component or community")
                     Optional<String> property,
             @Mixin SparkEngine.Flags spark)
             throws IOException {
@@ -73,6 +83,8 @@ public final class AnalyzeCommand {
         weight.ifPresent(value -> options.put("weight", value));
         damping.ifPresent(value -> options.put("damping", value));
         iterations.ifPresent(value -> options.put("iterations", value));
+        direction.ifPresent(value -> options.put("direction", value));
+        samples.ifPresent(value -> options.put("samples", value));
         Engine engine =
                 spark.engine(session)
                         .orElseGet(() -> new NodeEngine(session.node().graph(address.graph())));

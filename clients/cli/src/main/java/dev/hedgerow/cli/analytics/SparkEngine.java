@@ -164,6 +164,10 @@ record SparkEngine(
             throw UsageErrors.of(
                     "GraphFrames has no Leiden or Louvain: add --method label-propagation");
         }
+        if (analysis.algorithm() == Algorithm.BETWEENNESS) {
+            throw UsageErrors.of(
+                    "GraphFrames has no betweenness: leave out --spark, and add --samples for a large graph");
+        }
         if (analysis.options().get("damping") instanceof Double damping
                 && !(damping >= 0 && damping <= 1)) {
             throw UsageErrors.of("--damping is between 0 and 1");

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.gds;
 
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.algorithm.Betweenness;
 import dev.hedgerow.cypher.algorithm.Components;
 import dev.hedgerow.cypher.algorithm.CountedArrays;
 import dev.hedgerow.cypher.algorithm.CsrGraph;
@@ -43,6 +44,12 @@ final class Algorithms {
                         "score: FLOAT",
                         "ranIterations: INTEGER, didConverge: BOOLEAN, centralityDistribution: MAP",
                         (config, _) -> pageRank(config)),
+                new Mode.Algorithm(
+                        "betweenness",
+                        "Betweenness centrality, not normalized. Options: `relationshipWeightProperty` (a length above 0), and `samplingSize` to count only the paths from so many sources, with `samplingSeed` (0).",
+                        "score: FLOAT",
+                        "centralityDistribution: MAP",
+                        (config, _) -> betweenness(config)),
                 new Mode.Algorithm(
                         "wcc",
                         "Weakly connected components. Options: `minComponentSize`, `consecutiveIds`.",
@@ -102,6 +109,29 @@ final class Algorithms {
                                     outcome.hasConverged(),
                                     "centralityDistribution",
                                     Distributions.ofScores(ranks, call.memory())));
+        };
+    }
+
+    private static Mode.Computation betweenness(Config config) {
+        long samples = config.positive("samplingSize", Long.MAX_VALUE);
+        long seed = config.integer("samplingSeed", 0);
+        Optional<String> weight = config.text(WEIGHT);
+        return (projection, call) -> {
+            if (projection.isMixed()) {
+                throw call.failure(
+                        "Betweenness counts a path once in an undirected graph, and for each direction otherwise. Project all types as 'UNDIRECTED', or none.");
+            }
+            double factor = projection.directedTypes().isEmpty() ? 0.5 : 1;
+            double[] scores =
+                    Betweenness.of(
+                            projection.graph(weight, call), samples, seed, factor, call.memory());
+            return new Mode.Result(
+                    node -> scores[node],
+                    (node, id) -> Arrays.<@Nullable Object>asList(id, scores[node]),
+                    () ->
+                            Map.of(
+                                    "centralityDistribution",
+                                    Distributions.ofScores(scores, call.memory())));
         };
     }
 

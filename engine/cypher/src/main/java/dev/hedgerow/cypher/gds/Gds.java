@@ -147,7 +147,7 @@ public final class Gds {
                                                 ? "COUNT { (node)--() }"
                                                 : word.contains(".project.")
                                                         ? "gds.graph.project, also as an aggregate"
-                                                        : "stream, stats or write of gds.pageRank, gds.wcc, gds.leiden or gds.louvain";
+                                                        : "stream, stats or write of gds.pageRank, gds.betweenness, gds.wcc, gds.leiden or gds.louvain";
         return Optional.of(
                 other
                         + ", because Hedgerow has only the part of Graph Data Science that CALL gds.list() shows");

@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.algorithm.Betweenness;
 import dev.hedgerow.cypher.algorithm.Components;
 import dev.hedgerow.cypher.algorithm.CountedArrays;
 import dev.hedgerow.cypher.algorithm.Dijkstra;
@@ -38,6 +39,10 @@ final class AlgorithmProcedures {
                         "hedgerow.algo.pageRank(options?: MAP) YIELD node: NODE, score: FLOAT",
                         "PageRank; the scores sum to 1. Options: `labels`, `types`, `weight`, `damping` (0.85), `iterations` (200), `tolerance` (1e-9), `direction` (OUTGOING), and `sources` to personalize it: nodes, or pairs of a node and a weight.",
                         AlgorithmProcedures::pageRank),
+                Procedure.reading(
+                        "hedgerow.algo.betweenness(options?: MAP) YIELD node: NODE, score: FLOAT",
+                        "Betweenness centrality: the share of shortest paths through a node. Options: `labels`, `types`, `weight` (a length above 0), `direction` (OUTGOING), `normalized` (true), and `samples` to estimate it from so many sources, with `seed` (0).",
+                        AlgorithmProcedures::betweenness),
                 Procedure.reading(
                         "hedgerow.algo.components(options?: MAP) YIELD node: NODE, component: INTEGER",
                         "Weakly connected components. Options: `labels`, `types`.",
@@ -79,7 +84,7 @@ final class AlgorithmProcedures {
         var settings =
                 new PageRank.Settings(
                         number(options, "damping", 0.85, 1),
-                        iterations(options, 200),
+                        positive(options, "iterations", 200),
                         number(options, "tolerance", 1e-9, 1));
         var subgraph = new Subgraph(options);
         DenseNodes nodes = DenseNodes.scanned(call, subgraph.nodes());
@@ -125,6 +130,39 @@ final class AlgorithmProcedures {
         return weights;
     }
 
+    private static void betweenness(Call call) {
+        Call.Options options =
+                call.options(
+                        0,
+                        "labels",
+                        "types",
+                        "weight",
+                        "direction",
+                        "normalized",
+                        "samples",
+                        "seed");
+        Direction direction = direction(options);
+        boolean isNormalized = options.get(Boolean.class, "normalized", true);
+        long samples = positive(options, "samples", Long.MAX_VALUE);
+        long seed = options.get(Long.class, "seed", 0L);
+        var subgraph = new Subgraph(options);
+        DenseNodes nodes = DenseNodes.byId(call, subgraph.nodes()).nodes();
+        double count = nodes.size();
+        // Without a direction, each pair is found from both of its ends.
+        double divisor =
+                isNormalized
+                        ? Math.max(1, (count - 1) * (count - 2))
+                        : direction == Direction.BOTH ? 2 : 1;
+        double[] scores =
+                Betweenness.of(
+                        subgraph.directed(nodes, direction),
+                        samples,
+                        seed,
+                        Math.max(1, count / samples) / divisor,
+                        call.memory());
+        stream(call, nodes, i -> scores[i]);
+    }
+
     private static void leiden(Call call) {
         Call.Options options =
                 call.options(0, "labels", "types", "weight", "resolution", "iterations", "seed");
@@ -132,7 +170,7 @@ final class AlgorithmProcedures {
                 new Leiden.Settings(
                         number(options, "resolution", 1, 1_000_000),
                         Leiden.RANDOMNESS,
-                        iterations(options, Leiden.ITERATIONS),
+                        positive(options, "iterations", Leiden.ITERATIONS),
                         Leiden.TOLERANCE,
                         options.get(Long.class, "seed", 0L));
         var subgraph = new Subgraph(options);
@@ -174,7 +212,7 @@ final class AlgorithmProcedures {
 
     private static void labelPropagation(Call call) {
         Call.Options options = call.options(0, "labels", "types", "weight", "iterations");
-        long iterations = iterations(options, 10);
+        long iterations = positive(options, "iterations", 10);
         var subgraph = new Subgraph(options);
         DenseNodes nodes = DenseNodes.byElementId(call, subgraph.nodes());
         Partition groups =
@@ -243,12 +281,11 @@ final class AlgorithmProcedures {
                 .failure("'%s' is between 0 and %d, not %s.".formatted(name, max, value));
     }
 
-    private static long iterations(Call.Options options, long otherwise) {
-        long iterations = options.get(Long.class, "iterations", otherwise);
-        if (iterations < 1) {
-            throw options.call()
-                    .failure("'iterations' is at least 1, not %d.".formatted(iterations));
+    private static long positive(Call.Options options, String name, long otherwise) {
+        long value = options.get(Long.class, name, otherwise);
+        if (value < 1) {
+            throw options.call().failure("'%s' is at least 1, not %d.".formatted(name, value));
         }
-        return iterations;
+        return value;
     }
 }

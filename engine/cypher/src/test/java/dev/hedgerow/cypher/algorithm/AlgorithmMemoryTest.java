@@ -3,16 +3,19 @@ package dev.hedgerow.cypher.algorithm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -26,10 +29,34 @@ final class AlgorithmMemoryTest {
     }
 
     @Test
+    void betweennessStopsWhenItIsCancelled() {
+        Clock clock = Environment.system().clock();
+        var cancellation = new Cancellation();
+        var budget =
+                new Budget(
+                        clock,
+                        clock.deadline(Duration.ofHours(1)),
+                        1 << 20,
+                        cancellation,
+                        ResourceAccount.UNLIMITED);
+        var memory = new Reservation(budget);
+        var edges = new EdgeList(0, 0, budget);
+        IntStream.range(1, 200).forEach(node -> edges.add(node - 1, node, true));
+        CsrGraph path = edges.finish(200, memory);
+        // The arrays of so few nodes take fewer steps than lie between two checks.
+        budget.check();
+        cancellation.request();
+
+        assertThatThrownBy(() -> Betweenness.of(path, 200, 0, 1, memory))
+                .hasMessageContaining("cancelled");
+    }
+
+    @Test
     void arraysCountAgainstTheMemoryOfTheQuery() {
         List<BiFunction<CsrGraph, Reservation, Object>> algorithms =
                 List.of(
                         Components::of,
+                        (graph, memory) -> Betweenness.of(graph, 5, 0, 1, memory),
                         (graph, memory) ->
                                 new PageRank(
                                                 graph,
