@@ -337,6 +337,16 @@ def test_printed_result_shows_its_warnings(db: hedgerow.Client) -> None:
     assert "Persn" in result._repr_html_()
 
 
+def test_impossible_comparison_is_logged(
+    db: hedgerow.Client, caplog: pytest.LogCaptureFixture
+) -> None:
+    graph = db.create_graph("impossible", "node Race { day: Date @key }")
+
+    graph.query("MATCH (r:Race) WHERE r.day > $t RETURN r", {"t": "2020-01-01"}).to_pandas()
+
+    assert "r.day is a DATE and $t is a STRING" in caplog.text
+
+
 def test_sigterm_deletes_the_branch_and_ends_the_process(node: Node, shop: Graph) -> None:
     code = f"""
 import hedgerow, signal

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -86,7 +87,7 @@ class Result(Sequence[Row]):
         replayed: Whether an earlier call with the same key made the changes. Then there are no
             rows.
         milliseconds: The time that the node needed.
-        warnings: About names that the query reads and an open graph does not have.
+        warnings: About names that an open graph lacks, and what a schema makes impossible.
     """
 
     def __init__(
@@ -258,6 +259,10 @@ class ResultStream(Iterator[Row]):
                 self._size, self._taken, self._rows = line["rows"], 0, []
                 continue
             self._summary = line["summary"]
+            for warning in line["summary"].get("warnings", ()):
+                # a frame or a scalar would hide why the result is empty
+                if warning.partition(" ")[2].startswith("Impossible "):
+                    logging.getLogger("hedgerow").warning("%s", warning)
             # only a response that was read to its end leaves its connection for the next call
             with suppress(ValueError, ConnectionLostError):
                 next(self._lines, None)

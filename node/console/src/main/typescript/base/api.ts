@@ -2116,7 +2116,7 @@ export interface QueryResult {
     /** The changes of a query that changed the graph, as one commit */
     written?: QueryWrites;
     statistics: Statistics;
-    /** Why the result is behind its branch or source, and about labels, types and properties that the query reads and an open graph lacks */
+    /** Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible */
     warnings?: string[];
 }
 
@@ -2125,7 +2125,7 @@ export interface QuerySummary {
     truncated: boolean;
     written?: QueryWrites;
     statistics: Statistics;
-    /** Why the result is behind its branch or source, and about names that the query reads and an open graph lacks */
+    /** Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible */
     warnings?: string[];
 }
 

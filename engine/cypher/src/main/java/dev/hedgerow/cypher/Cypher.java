@@ -23,7 +23,7 @@ import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.CommandCalls;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
-import dev.hedgerow.cypher.semantic.UsedNames;
+import dev.hedgerow.cypher.semantic.Warnings;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -223,7 +223,7 @@ public final class Cypher {
                                         Planned.NOTHING,
                                         definition,
                                         null,
-                                        UsedNames.NONE,
+                                        Warnings.NONE,
                                         mode,
                                         origin(source, Set.of()))
                                 : prepare(
@@ -350,7 +350,7 @@ public final class Cypher {
                                                     budget),
                                             null,
                                             null,
-                                            UsedNames.NONE,
+                                            Warnings.NONE,
                                             QueryMode.RUN,
                                             origin(
                                                     new Source(source.text(), List.of()),
@@ -361,8 +361,8 @@ public final class Cypher {
                 null,
                 batches,
                 statement instanceof Statement.Hinted hinted
-                        ? analysis.names().withHint(hinted.firstHint())
-                        : analysis.names(),
+                        ? analysis.warnings().withHint(hinted.firstHint())
+                        : analysis.warnings(),
                 mode,
                 origin(source, analysis.calls()));
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.kernel.Violation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,6 +39,11 @@ public interface GraphVocabulary {
     /** The declared indexes and constraints. */
     default List<SchemaRule> rules() {
         return List.of();
+    }
+
+    /** The labels of each node type: its name and its interfaces. Empty in an open graph. */
+    default Map<String, Set<String>> labelsByNodeType() {
+        return Map.of();
     }
 
     /** The node type with a name; empty for an interface, and in an open graph. */

@@ -1,13 +1,15 @@
 package dev.hedgerow.cypher;
 
-/** A name that the query reads and an open graph does not have. Line and column start at 1. */
+/** A warning about a part of a query. Line and column start at 1. */
 public record Notification(Kind kind, String message, int line, int column) {
-    /** What the name stands for. */
+    /** What it is about. The first three are names that an open graph does not have. */
     public enum Kind {
         LABEL,
         RELATIONSHIP_TYPE,
         PROPERTY,
-        /** No name, but a {@code USING} that the planner does not follow. */
+        /** A comparison, property or pattern that the schema of a typed graph makes impossible. */
+        IMPOSSIBLE,
+        /** A {@code USING} that the planner does not follow. */
         HINT
     }
 }

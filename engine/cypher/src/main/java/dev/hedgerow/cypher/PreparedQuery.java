@@ -15,7 +15,7 @@ import dev.hedgerow.cypher.plan.NestedQueries;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
-import dev.hedgerow.cypher.semantic.UsedNames;
+import dev.hedgerow.cypher.semantic.Warnings;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Environment;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class PreparedQuery {
     private final Planned planned;
     private final @Nullable Definition definition;
     private final @Nullable BatchedQuery batches;
-    private final UsedNames names;
+    private final Warnings warnings;
     private final QueryMode mode;
     private final Environment environment;
     private final Origin origin;
@@ -103,13 +103,13 @@ public final class PreparedQuery {
             Planned planned,
             @Nullable Definition definition,
             @Nullable BatchedQuery batches,
-            UsedNames names,
+            Warnings warnings,
             QueryMode mode,
             Origin origin) {
         this.planned = planned;
         this.definition = definition;
         this.batches = batches;
-        this.names = names;
+        this.warnings = warnings;
         this.mode = mode;
         this.environment = origin.environment();
         this.origin = origin;
@@ -213,9 +213,10 @@ public final class PreparedQuery {
                 limits.spill());
     }
 
-    /** A planner hint, and the first few names that the query reads and an open graph lacks. */
-    public List<Notification> warnings(GraphVocabulary vocabulary) {
-        return names.unknownTo(vocabulary);
+    /** The first few warnings of a run: see {@link Notification.Kind}. */
+    public List<Notification> warnings(
+            GraphVocabulary vocabulary, Map<String, ? extends @Nullable Object> parameters) {
+        return warnings.of(vocabulary, parameters);
     }
 
     /**

@@ -139,7 +139,7 @@ final class StatementsTest {
         TestEngine.rows(graph, "CREATE (:Person {name: 'a'})");
         PreparedQuery query =
                 cypher.prepare("MATCH (n:Persn)-[:R]->() SET n.seen = n.nam, n:New", graph);
-        assertThat(query.warnings(graph.vocabulary()))
+        assertThat(query.warnings(graph.vocabulary(), Map.of()))
                 .extracting(Notification::message)
                 .containsExactly(
                         "The label 'Persn' does not exist; did you mean `Person`?",
@@ -147,7 +147,7 @@ final class StatementsTest {
                         "No node has the property 'nam'; did you mean `name`?");
 
         TestEngine.rows(graph, "CREATE (:Persn {nam: 1})-[:R]->()");
-        assertThat(query.warnings(graph.vocabulary())).isEmpty();
+        assertThat(query.warnings(graph.vocabulary(), Map.of())).isEmpty();
     }
 
     @Test
@@ -166,7 +166,7 @@ final class StatementsTest {
         PreparedQuery query = cypher.prepare("MATCH (n:A) USING SCAN n:A RETURN 1", graph);
 
         for (int run = 0; run < 2; run++) {
-            assertThat(query.warnings(graph.vocabulary()))
+            assertThat(query.warnings(graph.vocabulary(), Map.of()))
                     .extracting(Notification::kind)
                     .containsExactly(Notification.Kind.HINT);
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param counters what the statement has created, deleted and set
  * @param commit the commit of a statement that has changed the graph outside of an explicit
  *     transaction
- * @param warnings about labels, types and properties that the statement reads and the graph lacks
+ * @param warnings about unknown names, hints, and what the schema makes impossible
  * @param plan the plan of {@code EXPLAIN} and {@code PROFILE}: step, details, estimate, and the
  *     measured rows and milliseconds
  */

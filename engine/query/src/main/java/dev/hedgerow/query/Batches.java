@@ -95,7 +95,8 @@ final class Batches implements PreparedQuery.Transactions {
                                             Optional.empty(),
                                             plan.query()
                                                     .warnings(
-                                                            answer.version().data().vocabulary())),
+                                                            answer.version().data().vocabulary(),
+                                                            call.request().parameters())),
                                     new PreparedQuery.Summary(
                                             own.peakBytes(),
                                             rest.counters().plus(own.counters()),

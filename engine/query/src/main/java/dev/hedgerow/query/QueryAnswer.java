@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param committed the commit of a query that changes the graph
  * @param milliseconds from the start of the execution to the last row
  * @param command a command for the caller to authorize and execute; nothing has run yet
- * @param warnings about names that an open graph does not have
+ * @param warnings about unknown names, hints, and what the schema makes impossible
  */
 public record QueryAnswer(
         GraphVersion version,
@@ -67,7 +67,7 @@ public record QueryAnswer(
                 Optional.empty(),
                 milliseconds,
                 Optional.empty(),
-                query.warnings(version.data().vocabulary()));
+                query.warnings(version.data().vocabulary(), call.request().parameters()));
     }
 
     static QueryAnswer of(GraphVersion version, SchemaRule.Command command) {

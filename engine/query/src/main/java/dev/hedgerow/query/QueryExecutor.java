@@ -472,6 +472,7 @@ final class QueryExecutor {
                 plan,
                 call.columns(plan.query()),
                 Optional.empty(),
+                call.request().parameters(),
                 sink ->
                         tracked(
                                 call,

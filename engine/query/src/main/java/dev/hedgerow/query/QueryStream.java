@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ public final class QueryStream {
     private final List<String> columns;
     private final PreparedQuery query;
     private final Optional<QueryAnswer> answer;
+    private final Map<String, @Nullable Object> parameters;
     private final Execution execution;
 
     /** Runs the query. */
@@ -84,11 +86,13 @@ public final class QueryStream {
             QueryExecutor.Plan plan,
             List<String> columns,
             Optional<QueryAnswer> answer,
+            Map<String, @Nullable Object> parameters,
             Execution execution) {
         this.version = plan.version();
         this.query = plan.query();
         this.columns = List.copyOf(columns);
         this.answer = answer;
+        this.parameters = parameters;
         this.execution = execution;
     }
 
@@ -98,6 +102,7 @@ public final class QueryStream {
                 plan,
                 List.of(),
                 Optional.of(QueryAnswer.of(plan.version(), command)),
+                Map.of(),
                 _ -> new Summary(0, false, 0, PreparedQuery.Summary.EMPTY));
     }
 
@@ -112,6 +117,7 @@ public final class QueryStream {
                 new QueryExecutor.Plan(answer.version(), query),
                 answer.columns(),
                 Optional.of(answer),
+                Map.of(),
                 sink -> {
                     var page = new Page();
                     page.rows.addAll(answer.rows());
@@ -131,6 +137,7 @@ public final class QueryStream {
                 new QueryExecutor.Plan(version, query),
                 columns,
                 answer,
+                parameters,
                 sink -> {
                     try {
                         return execution.run(sink);
@@ -164,9 +171,10 @@ public final class QueryStream {
         return answer.flatMap(QueryAnswer::command);
     }
 
-    /** Warnings about the names that the statement reads and the graph lacks. */
+    /** Warnings about unknown names, hints, and what the schema makes impossible. */
     public List<Notification> warnings() {
-        return query.warnings(version.data().vocabulary());
+        return answer.map(QueryAnswer::warnings)
+                .orElseGet(() -> query.warnings(version.data().vocabulary(), parameters));
     }
 
     /** The graph that is read; nodes and relationships in the rows belong to it. */

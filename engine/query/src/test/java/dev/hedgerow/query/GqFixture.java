@@ -1,5 +1,7 @@
 package dev.hedgerow.query;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;
@@ -63,6 +65,8 @@ record GqFixture(QueryFixture node, Graph graph) {
 
     /** The rows of a query, or of the body of one without parameters. */
     String rows(String gq, @Nullable Object... parameters) {
-        return run(gq, parameters).rows().toString();
+        QueryAnswer answer = run(gq, parameters);
+        assertThat(answer.warnings()).as(gq).isEmpty();
+        return answer.rows().toString();
     }
 }

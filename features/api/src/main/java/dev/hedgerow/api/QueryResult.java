@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param rows cells in the order of the columns, as JSON values
  * @param truncated whether the result has more than {@code maxRows} rows
  * @param written the changes of a query that changed the graph, as one commit
- * @param warnings why the result is behind its branch or source, and about labels, types and
- *     properties that the query reads and an open graph lacks
+ * @param warnings why the result is behind its branch or source, names that an open graph lacks,
+ *     and what the schema of a typed graph makes impossible
  */
 public record QueryResult(
         String graph,
@@ -52,8 +52,8 @@ public record QueryResult(
     /**
      * The last line of a streamed result.
      *
-     * @param warnings why the result is behind its branch or source, and about names that the query
-     *     reads and an open graph lacks
+     * @param warnings why the result is behind its branch or source, names that an open graph
+     *     lacks, and what the schema of a typed graph makes impossible
      */
     @SchemaName("QuerySummary")
     public record Summary(

@@ -62,6 +62,17 @@ public record SchemaVocabulary(Schema schema) implements GraphVocabulary {
     }
 
     @Override
+    public Map<String, Set<String>> labelsByNodeType() {
+        var labels = new HashMap<String, Set<String>>();
+        for (NodeType type : schema.nodes()) {
+            var own = new LinkedHashSet<>(type.interfaces());
+            own.add(type.name());
+            labels.put(type.name(), own);
+        }
+        return labels;
+    }
+
+    @Override
     public Optional<DeclaredType> nodeType(String name) {
         return schema.node(name)
                 .filter(_ -> !Schema.isSystem(name))

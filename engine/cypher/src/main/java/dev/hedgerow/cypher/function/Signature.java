@@ -39,6 +39,11 @@ public record Signature(String text, String description) {
         return parameters().getFirst().split(": ", 2)[1];
     }
 
+    /** The declared type of the result, such as {@code DATE}; empty without one. */
+    public String resultType() {
+        return text.substring(text.indexOf(')') + 1).replace(": ", "");
+    }
+
     private List<String> parameters() {
         String list = text.substring(text.indexOf('(') + 1, text.indexOf(')'));
         return list.isEmpty() ? List.of() : List.of(list.split(", ", -1));

@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.ast.DynamicLabels;
+import dev.hedgerow.cypher.ast.ExpressionText;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
@@ -128,7 +129,7 @@ public record EntityScan(
                         .collect(Collectors.joining(" OR "));
         return (entity.kind() == Slot.Kind.NODE ? "Node" : "Relationship")
                 + (isIndexed ? "Seek " : "Scan ")
-                + Labels.text(labels)
+                + ExpressionText.of(labels)
                 + (bounds.isEmpty() ? "" : "(" + bounds + ")")
                 + (order == null
                         ? ""

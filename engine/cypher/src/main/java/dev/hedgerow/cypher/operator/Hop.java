@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.NeighbourCursor;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
+import dev.hedgerow.cypher.ast.ExpressionText;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SlotBits;
@@ -35,6 +36,6 @@ public record Hop(
     }
 
     public String text() {
-        return direction + Labels.text(types);
+        return direction + ExpressionText.of(types);
     }
 }

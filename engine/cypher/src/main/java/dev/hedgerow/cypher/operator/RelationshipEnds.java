@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.operator;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.RelationshipSet;
+import dev.hedgerow.cypher.ast.ExpressionText;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Execution;
@@ -35,7 +36,7 @@ public record RelationshipEnds(
 
     @Override
     public String description() {
-        return "RelationshipEnds " + Labels.text(types);
+        return "RelationshipEnds " + ExpressionText.of(types);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.hedgerow.cypher.path;
 
 import dev.hedgerow.cypher.Direction;
+import dev.hedgerow.cypher.ast.ExpressionText;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Pattern.Length;
 import dev.hedgerow.cypher.ast.Pattern.Mode;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Slot;
-import dev.hedgerow.cypher.operator.Labels;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +39,6 @@ public record PathStep(
 
     String text() {
         String max = length.max() == Integer.MAX_VALUE ? "" : String.valueOf(length.max());
-        return "%s%s*%d..%s".formatted(direction, Labels.text(types), length.min(), max);
+        return "%s%s*%d..%s".formatted(direction, ExpressionText.of(types), length.min(), max);
     }
 }

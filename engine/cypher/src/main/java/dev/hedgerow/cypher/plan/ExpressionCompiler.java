@@ -26,6 +26,7 @@ import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
+import dev.hedgerow.cypher.ast.ExpressionText;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.execution.CompiledExpression;

@@ -43,13 +43,19 @@ final class ExpressionAnalyzer {
 
     private final QueryAnalyzer queries;
     private final NameCheck names;
+    private final SchemaCheck schema;
     private final FunctionCheck functions = new FunctionCheck(this);
     private final Budget budget;
 
-    ExpressionAnalyzer(QueryAnalyzer queries, NameCheck names, Budget budget) {
+    ExpressionAnalyzer(QueryAnalyzer queries, NameCheck names, SchemaCheck schema, Budget budget) {
         this.budget = budget;
         this.queries = queries;
         this.names = names;
+        this.schema = schema;
+    }
+
+    Shapes shapes() {
+        return schema.shapes();
     }
 
     /** Checks an expression that is no condition, so that a pattern cannot stand in it. */
@@ -67,6 +73,7 @@ final class ExpressionAnalyzer {
                     ExpressionPositions.of(expression),
                     "A condition cannot use aggregates. Compute them in a WITH before it.");
         }
+        schema.assume(expression, variables);
         check(expression, variables, true);
         checkTruth(expression, variables);
     }
@@ -97,7 +104,7 @@ final class ExpressionAnalyzer {
             case ListLiteral(List<Expression> items) -> checkAll(items, variables);
             case MapLiteral map -> map.entries().values().forEach(each -> check(each, variables));
             case BinaryOperation operation -> binary(operation, variables);
-            case Comparison(List<Expression> terms, _, _) -> checkAll(terms, variables);
+            case Comparison comparison -> comparison(comparison, variables);
             case UnaryOperation(UnaryOperator operator, Expression operand, _) -> {
                 boolean not = operator == UnaryOperator.NOT;
                 check(operand, variables, not);
@@ -105,9 +112,10 @@ final class ExpressionAnalyzer {
                     checkTruth(operand, variables);
                 }
             }
-            case LabelPredicate(Expression target, var labels, _) -> {
-                check(target, variables);
-                names.checkLabels(labels, type(target, variables));
+            case LabelPredicate predicate -> {
+                check(predicate.target(), variables);
+                names.checkLabels(predicate.labels(), type(predicate.target(), variables));
+                schema.labels(predicate, variables);
             }
             case CaseExpression cases -> cases(cases, variables);
             case FunctionCall call -> functions.check(call, variables);
@@ -131,6 +139,16 @@ final class ExpressionAnalyzer {
         }
     }
 
+    private void comparison(Comparison comparison, Variables variables) {
+        List<Expression> terms = comparison.terms();
+        checkAll(terms, variables);
+        for (int i = 1; i < terms.size(); i++) {
+            String operator = comparison.operators().get(i - 1).toString();
+            schema.compare(
+                    terms.get(i - 1), operator, terms.get(i), comparison.position(), variables);
+        }
+    }
+
     private void quantifier(Quantifier quantifier, Variables variables) {
         check(quantifier.list(), variables);
         if (quantifier.where() == null) {
@@ -139,12 +157,14 @@ final class ExpressionAnalyzer {
         }
         refuseAggregates(quantifier.where());
         StaticType element = elementType(quantifier.list(), variables);
-        check(quantifier.where(), variables.with(quantifier.variable(), element), true);
+        Shape shape = shapes().of(quantifier.list(), variables).element();
+        check(quantifier.where(), variables.with(quantifier.variable(), element, shape), true);
     }
 
     private void comprehension(ListComprehension list, Variables variables) {
         check(list.list(), variables);
-        Variables inner = variables.with(list.variable());
+        Shape shape = shapes().of(list.list(), variables).element();
+        Variables inner = variables.with(list.variable(), StaticType.ANY, shape);
         refuseAggregates(list.where());
         refuseAggregates(list.result());
         check(list.where(), inner, true);
@@ -175,6 +195,7 @@ final class ExpressionAnalyzer {
                     "A %s has no properties; take an element first.".formatted(type));
         }
         names.checkProperty(property.property(), type, property.position());
+        schema.property(property, variables);
         if (property.target() instanceof Variable(String variable, _)) {
             names.properties().add(variable, property.property());
         }
@@ -187,6 +208,13 @@ final class ExpressionAnalyzer {
         if (logical) {
             checkTruth(operation.left(), variables);
             checkTruth(operation.right(), variables);
+        } else if (!operation.operator().isArithmetic()) {
+            schema.compare(
+                    operation.left(),
+                    operation.operator().toString(),
+                    operation.right(),
+                    operation.position(),
+                    variables);
         }
         if (operation.operator().isNumeric()) {
             refuseSimple(operation, type(operation.left(), variables));
@@ -224,6 +252,14 @@ final class ExpressionAnalyzer {
         check(cases.subject(), variables);
         for (CaseExpression.Branch branch : cases.branches()) {
             check(branch.condition(), variables, cases.subject() == null);
+            if (cases.subject() != null) {
+                schema.compare(
+                        cases.subject(),
+                        "=",
+                        branch.condition(),
+                        ExpressionPositions.of(cases.subject()),
+                        variables);
+            }
             check(branch.result(), variables);
         }
         check(cases.otherwise(), variables);

@@ -4,7 +4,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Position;
-import dev.hedgerow.cypher.semantic.UsedNames.Use;
+import dev.hedgerow.cypher.semantic.Warnings.Use;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,9 +50,11 @@ final class NameCheck {
         return properties;
     }
 
-    UsedNames used() {
-        return new UsedNames(
-                uses.stream().filter(each -> !written.contains(each.name())).toList(), List.of());
+    Warnings warnings(SchemaCheck schema) {
+        return new Warnings(
+                uses.stream().filter(each -> !written.contains(each.name())).toList(),
+                schema.found(),
+                schema.pending());
     }
 
     private static StaticType owner(StaticType type) {
@@ -71,10 +73,10 @@ final class NameCheck {
         Set<String> names =
                 known.computeIfAbsent(
                         List.of(use.isProperty(), use.owner()),
-                        _ -> UsedNames.known(use, vocabulary));
+                        _ -> Warnings.known(use, vocabulary));
         if (!names.contains(use.name())) {
             String fix = SpellingSuggester.fix(use.name(), names);
-            String message = UsedNames.absence(use) + (fix.isEmpty() ? "" : "; " + fix);
+            String message = Warnings.absence(use) + (fix.isEmpty() ? "" : "; " + fix);
             boolean looksMisspelt = fix.endsWith("?");
             throw CypherError.UNKNOWN_NAME.at(
                     use.position(),

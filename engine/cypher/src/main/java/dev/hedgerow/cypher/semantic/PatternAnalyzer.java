@@ -20,10 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class PatternAnalyzer {
     private final ExpressionAnalyzer expressions;
     private final NameCheck names;
+    private final SchemaCheck schema;
 
-    PatternAnalyzer(ExpressionAnalyzer expressions, NameCheck names) {
+    PatternAnalyzer(ExpressionAnalyzer expressions, NameCheck names, SchemaCheck schema) {
         this.expressions = expressions;
         this.names = names;
+        this.schema = schema;
     }
 
     /** Patterns that can introduce variables. */
@@ -59,6 +61,8 @@ final class PatternAnalyzer {
                 variables.declare(pattern.path(), StaticType.PATH, pattern.position());
             }
         }
+        schema.declare(patterns, variables);
+        schema.connect(patterns, variables);
         groups(patterns, variables);
         for (Pattern pattern : patterns) {
             pattern.nodes().forEach(each -> contents(each, variables));
@@ -86,6 +90,7 @@ final class PatternAnalyzer {
     private void contents(NodePattern node, Variables variables) {
         labels(node.labels(), StaticType.NODE);
         properties(node.properties(), StaticType.NODE, variables, node.position());
+        schema.properties(node.variable(), node.properties(), node.position(), variables);
         refuseParameter(node.properties(), node.position());
         expressions.checkCondition(node.where(), variables);
     }
@@ -95,10 +100,13 @@ final class PatternAnalyzer {
         labels(relationship.types(), StaticType.RELATIONSHIP);
         properties(relationship.properties(), StaticType.RELATIONSHIP, variables, position);
         refuseParameter(relationship.properties(), position);
+        schema.properties(relationship.variable(), relationship.properties(), position, variables);
         Variables inner = variables;
         if (relationship.length() != null) {
             inner = variables.copy();
             inner.put(relationship.variable(), StaticType.RELATIONSHIP);
+            inner.narrow(
+                    relationship.variable(), variables.shape(relationship.variable()).element());
         }
         expressions.checkCondition(relationship.where(), inner);
     }
@@ -170,10 +178,15 @@ final class PatternAnalyzer {
                 createdRelationship(relationship, variables, merge);
                 addWritten(relationship.types(), relationship.properties());
             }
-            pattern.nodes().forEach(node -> variables.put(node.variable(), StaticType.NODE));
+            for (NodePattern node : pattern.nodes()) {
+                Shape known = variables.shape(node.variable());
+                variables.put(node.variable(), StaticType.NODE);
+                variables.narrow(node.variable(), known);
+            }
             for (RelationshipPattern each : pattern.relationships()) {
                 variables.declare(each.variable(), StaticType.RELATIONSHIP, each.position());
             }
+            schema.declare(List.of(pattern), variables);
             if (pattern.path() != null) {
                 variables.declare(pattern.path(), StaticType.PATH, pattern.position());
             }

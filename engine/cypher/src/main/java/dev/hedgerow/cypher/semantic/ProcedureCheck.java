@@ -89,6 +89,8 @@ final class ProcedureCheck {
             } else {
                 variables.declare(variable.name(), StaticType.ANY, variable.position());
             }
+            String type = procedure.outputs().get(outputs.indexOf(each.column())).type();
+            variables.narrow(variable.name(), expressions.shapes().result(procedure.name(), type));
         }
         expressions.checkCondition(call.where(), variables);
         return call.yields().stream().map(each -> each.variable().name()).toList();

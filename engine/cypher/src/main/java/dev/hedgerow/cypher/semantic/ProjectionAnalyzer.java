@@ -72,6 +72,7 @@ final class ProjectionAnalyzer {
         if (projection.all()) {
             for (String name : variables.names().stream().sorted().toList()) {
                 columns.put(name, variables.type(new Variable(name, projection.position())));
+                columns.narrow(name, variables.shape(name));
                 names.add(name);
             }
         }
@@ -93,6 +94,7 @@ final class ProjectionAnalyzer {
                         "Two columns have the name '%s'. Use AS.".formatted(item.name()));
             }
             columns.put(item.name(), expressions.type(item.expression(), variables));
+            columns.narrow(item.name(), expressions.shapes().of(item.expression(), variables));
         }
         return columns;
     }

@@ -22,6 +22,7 @@ import java.util.function.Function;
 /** Checks queries and the order and variables of their clauses. */
 public final class QueryAnalyzer {
     private final NameCheck names;
+    private final SchemaCheck schema;
     private final PatternAnalyzer patterns;
     private final ExpressionAnalyzer expressions;
     private final ProjectionAnalyzer projections;
@@ -33,7 +34,7 @@ public final class QueryAnalyzer {
      * @param batches for each {@code IN TRANSACTIONS}, in their order
      */
     public record Analysis(
-            UsedNames names,
+            Warnings warnings,
             UsedProperties properties,
             List<BatchScope> batches,
             Set<Procedure.Mode> calls) {}
@@ -45,8 +46,9 @@ public final class QueryAnalyzer {
 
     private QueryAnalyzer(GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
         this.names = new NameCheck(vocabulary);
-        this.expressions = new ExpressionAnalyzer(this, names, budget);
-        this.patterns = new PatternAnalyzer(expressions, names);
+        this.schema = new SchemaCheck(vocabulary, budget);
+        this.expressions = new ExpressionAnalyzer(this, names, schema, budget);
+        this.patterns = new PatternAnalyzer(expressions, names, schema);
         this.projections = new ProjectionAnalyzer(expressions);
         this.procedures = new ProcedureCheck(procedures, expressions, vocabulary);
     }
@@ -62,7 +64,7 @@ public final class QueryAnalyzer {
         var analyzer = new QueryAnalyzer(vocabulary, procedures, budget);
         analyzer.query(query, _ -> new Variables(), Place.QUERY);
         return new Analysis(
-                analyzer.names.used(),
+                analyzer.names.warnings(analyzer.schema),
                 analyzer.names.properties(),
                 List.copyOf(analyzer.batches),
                 analyzer.procedures.modes());
@@ -135,13 +137,13 @@ public final class QueryAnalyzer {
     /**
      * Checks all parts and returns the columns of the result.
      *
-     * @param outer the variables that a part can use from the beginning
+     * @param outer new variables for each part, with which it begins; it leaves its columns in them
      */
     private List<String> query(Query query, Function<Query.Part, Variables> outer, Place place) {
         List<String> columns = null;
         for (Query.Part part : query.parts()) {
             checkBatches(part, place == Place.QUERY && query.parts().size() == 1);
-            Variables variables = outer.apply(part).copy();
+            Variables variables = outer.apply(part);
             List<String> returned = part(part, variables, place);
             if (columns != null && !ValueMap.setOf(columns).equals(ValueMap.setOf(returned))) {
                 throw CypherError.DIFFERENT_COLUMNS_IN_UNION.at(
@@ -240,8 +242,11 @@ public final class QueryAnalyzer {
     private void clause(Clause clause, Variables variables) {
         switch (clause) {
             case Clause.Match match -> {
+                // A row without a match keeps its nodes, whatever their types are.
+                Variables before = match.optional() ? variables.copy() : new Variables();
                 patterns.match(match.patterns(), variables);
                 expressions.checkCondition(match.where(), variables);
+                variables.restore(before);
             }
             case Clause.Unwind(Expression list, var variable) -> {
                 if (Aggregates.isIn(list)) {
@@ -250,6 +255,7 @@ public final class QueryAnalyzer {
                 }
                 expressions.check(list, variables);
                 variables.declare(variable.name(), StaticType.ANY, variable.position());
+                variables.narrow(variable.name(), schema.shapes().of(list, variables).element());
             }
             case Clause.With(var projection, Expression where) ->
                     projections.check(projection, where, variables);
@@ -346,16 +352,24 @@ public final class QueryAnalyzer {
         if (call.scope() != null) {
             for (Expression.Variable variable : call.scope()) {
                 imported.put(variable.name(), variables.type(variable));
+                imported.narrow(variable.name(), variables.shape(variable.name()));
             }
         }
         Variables before = variables.copy();
+        var parts = new ArrayList<Variables>();
         Function<Query.Part, Variables> outer =
-                part ->
-                        call.scope() == null && SubqueryImports.isFirst(part)
-                                ? before.local()
-                                : (call.importsAll() ? before : imported).imported();
+                part -> {
+                    parts.add(
+                            call.scope() == null && SubqueryImports.isFirst(part)
+                                    ? before.local()
+                                    : (call.importsAll() ? before : imported).imported());
+                    return parts.getLast();
+                };
         for (String column : query(call.query(), outer, Place.CALL)) {
             variables.declare(column, StaticType.ANY, call.position());
+            variables.narrow(
+                    column,
+                    parts.stream().map(each -> each.shape(column)).reduce(Shape::or).orElseThrow());
         }
     }
 }

@@ -15,16 +15,18 @@ import java.util.Set;
  * hidden.
  */
 final class Variables {
-    private final Map<String, StaticType> types;
+    private final Map<String, Binding> types;
 
     /** Variables of the outer query. They stay in scope until the end of the subquery. */
     private final Set<String> imports;
+
+    private record Binding(StaticType type, Shape shape) {}
 
     Variables() {
         this(new LinkedHashMap<>(), Set.of());
     }
 
-    private Variables(Map<String, StaticType> types, Set<String> imports) {
+    private Variables(Map<String, Binding> types, Set<String> imports) {
         this.types = types;
         this.imports = imports;
     }
@@ -60,12 +62,12 @@ final class Variables {
 
     /** A copy with one more variable, which hides an outer one of the same name. */
     Variables with(Variable variable) {
-        return with(variable, StaticType.ANY);
+        return with(variable, StaticType.ANY, Shape.UNKNOWN);
     }
 
-    Variables with(Variable variable, StaticType type) {
+    Variables with(Variable variable, StaticType type, Shape shape) {
         Variables copy = copy();
-        copy.types.put(variable.name(), type);
+        copy.types.put(variable.name(), new Binding(type, shape));
         return copy;
     }
 
@@ -74,7 +76,22 @@ final class Variables {
     }
 
     void put(String name, StaticType type) {
-        types.put(name, type);
+        types.put(name, new Binding(type, Shape.UNKNOWN));
+    }
+
+    Shape shape(String name) {
+        Binding binding = types.get(name);
+        return binding == null ? Shape.UNKNOWN : binding.shape();
+    }
+
+    /** Records what the schema says about a variable. */
+    void narrow(String name, Shape shape) {
+        types.computeIfPresent(name, (_, known) -> new Binding(known.type(), shape));
+    }
+
+    /** Gives the variables that others have too their bindings from there. */
+    void restore(Variables others) {
+        others.types.forEach(types::replace);
     }
 
     /** Adds a variable that must be new. */
@@ -83,20 +100,20 @@ final class Variables {
             throw CypherError.VARIABLE_ALREADY_BOUND.at(
                     position, "The variable '%s' exists already.".formatted(name));
         }
-        types.put(name, type);
+        put(name, type);
     }
 
     /** The type of a variable that must exist. */
     StaticType type(Variable variable) {
-        StaticType type = types.get(variable.name());
-        if (type == null) {
+        Binding binding = types.get(variable.name());
+        if (binding == null) {
             String fix = SpellingSuggester.fix(variable.name(), names());
             throw CypherError.UNDEFINED_VARIABLE.at(
                     variable.position(),
                     "The variable '%s' is not defined%s"
                             .formatted(variable.name(), fix.isEmpty() ? "." : "; " + fix));
         }
-        return type;
+        return binding.type();
     }
 
     /** The names that {@code *} stands for, in their order. */

@@ -70,6 +70,7 @@ final class Summaries {
                     case LABEL -> "UnknownLabelWarning";
                     case RELATIONSHIP_TYPE -> "UnknownRelationshipTypeWarning";
                     case PROPERTY -> "UnknownPropertyKeyWarning";
+                    case IMPOSSIBLE -> "ImpossibleBySchemaWarning";
                     case HINT -> "HintNotFollowedWarning";
                 };
         boolean isHint = warning.kind() == Notification.Kind.HINT;
@@ -81,7 +82,11 @@ final class Summaries {
                 "code",
                 "Neo.ClientNotification.Statement." + name,
                 "title",
-                isHint ? "The hint is not followed." : "The graph does not have this name.",
+                switch (warning.kind()) {
+                    case HINT -> "The hint is not followed.";
+                    case IMPOSSIBLE -> "The schema makes this impossible.";
+                    case LABEL, RELATIONSHIP_TYPE, PROPERTY -> "The graph does not have this name.";
+                },
                 "description",
                 warning.message(),
                 "severity",

@@ -170,7 +170,7 @@ final class WriteTools {
         call.optional("branch").ifPresent(query::at);
         call.optional("message").ifPresent(query::message);
         Map<String, Object> result = ReadTools.run(call, query);
-        var content = ReadTools.fields(result, "graph", "commit");
+        var content = ReadTools.fields(result, "graph", "commit", "warnings");
         content.put("branch", call.text("branch"));
         Object written = result.get("written");
         content.put(

@@ -4194,7 +4194,7 @@ components:
         truncated: {type: boolean, description: "Whether the result has more than `maxRows` rows"}
         written: {$ref: "#/components/schemas/QueryWrites", description: "The changes of a query that changed the graph, as one commit"}
         statistics: {$ref: "#/components/schemas/Statistics"}
-        warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, and about labels, types and properties that the query reads and an open graph lacks"}
+        warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible"}
     QuerySummary:
       description: "The last line of a streamed result."
       type: object
@@ -4203,7 +4203,7 @@ components:
         truncated: {type: boolean}
         written: {$ref: "#/components/schemas/QueryWrites"}
         statistics: {$ref: "#/components/schemas/Statistics"}
-        warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, and about names that the query reads and an open graph lacks"}
+        warnings: {type: array, items: {type: string}, description: "Why the result is behind its branch or source, names that an open graph lacks, and what the schema of a typed graph makes impossible"}
     QueryWrites:
       description: "What a query changed, as one commit."
       type: object

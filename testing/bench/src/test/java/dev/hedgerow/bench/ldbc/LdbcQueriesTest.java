@@ -96,6 +96,7 @@ class LdbcQueriesTest {
             var rows = new ArrayList<List<@Nullable Object>>();
             query.run(data, parameters, LIMITS, rows::add);
             assertThat(rows).as("%s", parameters).isEqualTo(reference.rows(text, parameters));
+            assertThat(query.warnings(data.vocabulary(), parameters)).isEmpty();
             found += rows.size();
         }
         assertThat(found).isPositive();

@@ -196,6 +196,24 @@ final class AgentToolsTest {
         assertThat(row.get(5)).hasSize(2);
     }
 
+    @Test
+    void writeThatCannotMatchHasAWarning() {
+        JsonNode written =
+                tool(
+                        server.token(),
+                        "write",
+                        Map.of(
+                                "graph",
+                                "typed",
+                                "branch",
+                                "main",
+                                "cypher",
+                                "MATCH (f:Fact {text: 1}) DELETE f"));
+
+        assertThat(written.at("/warnings/0").asString())
+                .contains("f.text is a STRING and 1 is an INTEGER");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"open", "typed"})
     void searchNeedsNoIndex(String graph) {

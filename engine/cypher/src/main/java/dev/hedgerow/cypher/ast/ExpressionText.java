@@ -1,6 +1,5 @@
-package dev.hedgerow.cypher.plan;
+package dev.hedgerow.cypher.ast;
 
-import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
 import dev.hedgerow.cypher.ast.Expression.CaseExpression;
 import dev.hedgerow.cypher.ast.Expression.Comparison;
@@ -19,17 +18,26 @@ import dev.hedgerow.cypher.ast.Expression.Subquery;
 import dev.hedgerow.cypher.ast.Expression.Subscript;
 import dev.hedgerow.cypher.ast.Expression.UnaryOperation;
 import dev.hedgerow.cypher.ast.Expression.Variable;
-import dev.hedgerow.cypher.ast.UnaryOperator;
-import dev.hedgerow.cypher.operator.Labels;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Short texts of expressions, for plans. The end of a long expression is left out. */
-final class ExpressionText {
+/** Short texts of expressions, for plans and warnings. The end of a long expression is left out. */
+public final class ExpressionText {
     private static final int LENGTH_MAX = 200;
 
     private ExpressionText() {}
 
-    static String of(Expression expression) {
+    /** The names of a condition. */
+    public static String of(@Nullable LabelExpression labels) {
+        return labels == null
+                ? ""
+                : labels.names()
+                        .map(LabelExpression.Name::name)
+                        .collect(Collectors.joining("|", ":", ""));
+    }
+
+    public static String of(Expression expression) {
         return switch (expression) {
             case Literal(String text) -> "'" + text + "'";
             case Literal(Object value) -> String.valueOf(value);
@@ -55,8 +63,7 @@ final class ExpressionText {
             case FunctionCall call -> call.name() + "(" + list(call.arguments(), ", ") + ")";
             case UnaryOperation(var operator, Expression operand, _) ->
                     unary(operator, of(operand));
-            case LabelPredicate(Expression target, var labels, _) ->
-                    of(target) + Labels.text(labels);
+            case LabelPredicate(Expression target, var labels, _) -> of(target) + of(labels);
             case ListLiteral(var items) -> "[" + list(items, ", ") + "]";
             case Subscript(Expression target, Expression index, _) ->
                     "%s[%s]".formatted(of(target), of(index));

@@ -2,30 +2,34 @@ package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.Notification;
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The labels, relationship types and properties that a query reads and does not write. A plan
- * outlives new names of an open graph, so they are compared with the version on which it runs.
- * Thread-safe.
+ * The warnings of a prepared query. A plan outlives new names of an open graph and serves all
+ * values of its parameters, so each execution checks the names that it reads and the comparisons
+ * with parameters. Thread-safe.
  */
-public final class UsedNames {
-    public static final UsedNames NONE = new UsedNames(List.of(), List.of());
+public final class Warnings {
+    public static final Warnings NONE = new Warnings(List.of(), List.of(), List.of());
 
-    private static final int WARNINGS_MAX = 10;
+    static final int WARNINGS_MAX = 10;
 
     /** More names are not searched for the nearest one, which would take longer than a query. */
     private static final int CANDIDATES_MAX = 1_000;
 
     private final List<Use> uses;
     private final List<Notification> always;
+    private final List<Mismatch> pending;
 
     /** Names that a graph has had once are not misspelt, so later runs skip the comparison. */
     private volatile boolean wereKnown;
@@ -35,41 +39,66 @@ public final class UsedNames {
      */
     record Use(String name, boolean isProperty, StaticType owner, Position position) {}
 
-    UsedNames(List<Use> uses, List<Notification> always) {
+    Warnings(List<Use> uses, List<Notification> always, List<Mismatch> pending) {
         this.uses = List.copyOf(uses);
         this.always = always;
+        this.pending = List.copyOf(pending);
     }
 
     /** The same with a warning about a planner hint. */
-    public UsedNames withHint(Position at) {
-        return new UsedNames(
-                uses,
-                List.of(
-                        new Notification(
-                                Notification.Kind.HINT,
-                                "Hints are not followed: the plan is chosen by cost. EXPLAIN shows it.",
-                                at.line(),
-                                at.column())));
+    public Warnings withHint(Position at) {
+        var all = new ArrayList<>(always);
+        all.add(
+                new Notification(
+                        Notification.Kind.HINT,
+                        "Hints are not followed: the plan is chosen by cost. EXPLAIN shows it.",
+                        at.line(),
+                        at.column()));
+        return new Warnings(uses, List.copyOf(all), pending);
+    }
+
+    /** The warnings of one execution. */
+    public List<Notification> of(
+            GraphVocabulary vocabulary, Map<String, ? extends @Nullable Object> parameters) {
+        List<Notification> unknown = unknownTo(vocabulary);
+        if (unknown.isEmpty() && pending.isEmpty()) {
+            return always;
+        }
+        var all = new ArrayList<>(unknown);
+        all.addAll(always);
+        pending.forEach(each -> each.warning(parameters).ifPresent(all::add));
+        return all.stream().distinct().limit(WARNINGS_MAX).toList();
     }
 
     /** A warning for each of the first names that a graph lacks. */
-    public List<Notification> unknownTo(GraphVocabulary vocabulary) {
+    private List<Notification> unknownTo(GraphVocabulary vocabulary) {
         if (wereKnown || uses.isEmpty()) {
-            return always;
+            return List.of();
         }
         var known = new HashMap<List<Object>, Set<String>>();
         var warnings = new ArrayList<Notification>();
         for (Use use : uses) {
             Set<String> names =
                     known.computeIfAbsent(
-                            List.of(use.isProperty(), use.owner()), _ -> known(use, vocabulary));
+                            List.of(use.isProperty(), use.owner()),
+                            _ -> knownOrDeclared(use, vocabulary));
             if (!names.contains(use.name()) && warnings.size() < WARNINGS_MAX) {
                 warnings.add(warning(use, names));
             }
         }
         wereKnown = warnings.isEmpty();
-        warnings.addAll(always);
         return warnings;
+    }
+
+    /** Applications create their constraints and indexes before the first node has these names. */
+    private static Set<String> knownOrDeclared(Use use, GraphVocabulary vocabulary) {
+        var names = new TreeSet<>(known(use, vocabulary));
+        for (SchemaRule rule : vocabulary.rules()) {
+            if (use.owner() != (rule.isOfNodes() ? StaticType.RELATIONSHIP : StaticType.NODE)) {
+                names.addAll(use.isProperty() ? rule.properties() : rule.labels());
+            }
+        }
+        return names;
     }
 
     /** The names of the kind that a use needs. */

@@ -1,0 +1,149 @@
+package dev.hedgerow.cypher.semantic;
+
+import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.cypher.ast.Expression;
+import dev.hedgerow.cypher.ast.Expression.BinaryOperation;
+import dev.hedgerow.cypher.ast.Expression.FunctionCall;
+import dev.hedgerow.cypher.ast.Expression.Literal;
+import dev.hedgerow.cypher.ast.UnaryOperator;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.semantic.Shape.Type;
+import dev.hedgerow.cypher.value.Budget;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Infers the {@link Shape} of an expression that has passed its other checks. */
+record Shapes(TypeGraph schema, Budget budget) {
+    private static final Set<String> SIMPLE =
+            Set.of(
+                    "BOOLEAN,INTEGER,FLOAT,NUMBER,STRING,DATE,LOCAL TIME,ZONED TIME,LOCAL DATETIME,ZONED DATETIME,DURATION,POINT,VECTOR"
+                            .split(",", -1));
+
+    Shape of(Expression expression, Variables variables) {
+        if (schema.isEmpty()) {
+            return Shape.UNKNOWN;
+        }
+        budget.step(16);
+        return switch (expression) {
+            case Literal(Object value) -> value == null ? Shape.UNKNOWN : constant(value);
+            case Expression.Parameter(String name, _) -> new Shape.Given(name, List.of());
+            case Expression.Variable(String name, _) -> variables.shape(name);
+            case Expression.PropertyAccess(Expression target, String name, _) ->
+                    property(of(target, variables), name);
+            case Expression.Subscript(Expression target, Literal(String name), _) ->
+                    property(of(target, variables), name);
+            case Expression.Subscript(Expression target, _, _) ->
+                    of(target, variables) instanceof Shape.ListOf list
+                            ? list.element()
+                            : Shape.UNKNOWN;
+            case Expression.ListLiteral(var items) -> list(any(items, variables));
+            case FunctionCall call -> call(call, variables);
+            case BinaryOperation operation when operation.operator().isArithmetic() ->
+                    arithmetic(operation, variables);
+            case Expression.UnaryOperation(var operator, Literal(Number value), _)
+                    when operator == UnaryOperator.NEGATE ->
+                    constant(value);
+            case Expression.CountAll _ -> Shape.named("INTEGER");
+            default -> Shape.UNKNOWN;
+        };
+    }
+
+    private static Shape constant(Object value) {
+        return new Shape.Simple(List.of(Type.of(value)));
+    }
+
+    /** Lists of lists are not followed, which bounds the depth of a shape. */
+    private static Shape list(Shape element) {
+        return new Shape.ListOf(element instanceof Shape.ListOf ? Shape.UNKNOWN : element);
+    }
+
+    private Shape any(List<Expression> expressions, Variables variables) {
+        return expressions.isEmpty() || expressions.size() > Shape.VALUES_MAX
+                ? Shape.UNKNOWN
+                : expressions.stream()
+                        .map(each -> of(each, variables))
+                        .reduce(Shape::or)
+                        .orElseThrow();
+    }
+
+    private Shape property(Shape owner, String name) {
+        return switch (owner) {
+            case Shape.Entity entity -> schema.property(entity, name);
+            case Shape.Given given when !name.equals(Shape.Given.EACH) -> given.then(name);
+            default ->
+                    is(owner, Shapes::isDated) && !name.matches("(?i)timezone|offset")
+                            ? Shape.named("INTEGER")
+                            : Shape.UNKNOWN;
+        };
+    }
+
+    private Shape call(FunctionCall call, Variables variables) {
+        List<Expression> arguments = call.arguments();
+        return switch (call.name()) {
+            case "min", "max", "coalesce" -> any(arguments, variables);
+            case "collect" -> list(any(arguments, variables));
+            case "head", "last" ->
+                    any(arguments, variables) instanceof Shape.ListOf list
+                            ? list.element()
+                            : Shape.UNKNOWN;
+            case "nodes" -> list(schema.all(true));
+            case "relationships" -> list(schema.all(false));
+            case "datetime" -> datetime(arguments);
+            default ->
+                    FunctionLibrary.signature(call.name())
+                            .map(each -> result(call.name(), each.resultType()))
+                            .orElse(Shape.UNKNOWN);
+        };
+    }
+
+    private static Shape datetime(List<Expression> arguments) {
+        try {
+            if (arguments.size() == 1 && arguments.getFirst() instanceof Literal(String text)) {
+                return constant(ZonedDateTime.parse(text));
+            }
+        } catch (DateTimeParseException _) {
+            // Cypher has more formats, of which only the type is known here.
+        }
+        return Shape.named("ZONED DATETIME");
+    }
+
+    /** The shape of what a function or procedure declares. APOC has entities outside the schema. */
+    Shape result(String routine, String type) {
+        if (schema.isEmpty() || routine.startsWith("apoc.")) {
+            return Shape.UNKNOWN;
+        }
+        return switch (type) {
+            case "NODE", "RELATIONSHIP" -> schema.all(type.equals("NODE"));
+            default -> SIMPLE.contains(type) ? Shape.named(type) : Shape.UNKNOWN;
+        };
+    }
+
+    private Shape arithmetic(BinaryOperation operation, Variables variables) {
+        Shape left = of(operation.left(), variables);
+        Shape right = of(operation.right(), variables);
+        if (is(left, Type::isNumber) && is(right, Type::isNumber)) {
+            return Shape.named("NUMBER");
+        }
+        boolean shifts =
+                operation.operator() == BinaryOperator.ADD
+                        || operation.operator() == BinaryOperator.SUBTRACT;
+        return shifts && is(left, Shapes::isDated) && is(right, it -> it.name().equals("DURATION"))
+                ? left.types(Map.of()).stream()
+                        .map(each -> Shape.named(each.name()))
+                        .reduce(Shape::or)
+                        .orElseThrow()
+                : Shape.UNKNOWN;
+    }
+
+    private static boolean isDated(Type type) {
+        return type.name().contains("DATE");
+    }
+
+    private static boolean is(Shape shape, Predicate<Type> condition) {
+        return shape instanceof Shape.Simple(var types) && types.stream().allMatch(condition);
+    }
+}
