@@ -48,15 +48,9 @@ public final class AnalyzeCommand {
                     Optional<Double> damping,
             @Option(names = "--iterations", paramLabel = "N", description = "At most so many")
                     Optional<Long> iterations,
-            @Option(
-                            names = "--direction",
-                            paramLabel = "D",
-                            description = "Of betweenness: outgoing (default) or both")
+            @Option(names = "--direction", paramLabel = "both", description = "Of betweenness")
                     Optional<String> direction,
-            @Option(
-                            names = "--samples",
-                            paramLabel = "N",
-                            description = "Estimate betweenness from N sources")
+            @Option(names = "--samples", paramLabel = "N", description = "Betweenness from N nodes")
                     Optional<Long> samples,
             @Option(
                             names = "--method",
