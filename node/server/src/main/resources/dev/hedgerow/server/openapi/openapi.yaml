@@ -4485,7 +4485,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, KEPT_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, KEPT_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, DROPPED_EDGE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}
