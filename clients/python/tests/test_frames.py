@@ -307,6 +307,14 @@ def test_parallel_edges_of_networkx_keep_their_values(db: hedgerow.Client) -> No
     assert not graph.load_networkx(parallel).counts
 
 
+def test_nodes_without_a_key_survive_graphml(db: hedgerow.Client) -> None:
+    graph = new(db, "node E { name: String } edge R: E -> E")
+    graph.query("CREATE (:E {name: $a})-[:R]->(:E {name: $b})", {"a": "a\r\nb", "b": "\x01"})
+    text = "\n".join(networkx.generate_graphml(graph.to_networkx()))
+
+    assert not graph.load_networkx(networkx.parse_graphml(text)).counts
+
+
 def test_load_of_networkx_loses_no_concurrent_write(
     db: hedgerow.Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:

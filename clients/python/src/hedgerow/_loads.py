@@ -103,8 +103,7 @@ class Load:
     def networkx(self, graph: networkx.Graph, label: str, type: str, key: str) -> Commit:
         schema = self.graph._get("schema", at=self.at)
         if not schema.get("open"):
-            names = [each["name"] for each in schema["edges"]]
-            return self._files(*_networkx.typed_rows(graph, label, type, key, names))
+            return self._files(*_networkx.typed_rows(graph, label, type, key, schema))
         if not graph:
             raise _invalid("The load has no rows", "pass a graph with nodes")
         # Only stored rows can have several labels, and keep the ids of to_networkx.

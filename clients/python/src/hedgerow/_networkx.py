@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 import uuid
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping
@@ -24,6 +25,8 @@ Tables = dict[str, list[dict[str, Any]]]
 LABELS, TYPE, ID, KEY, EXACT = _OURS = tuple(
     f"hedgerow_{each}" for each in ("labels", "type", "id", "key", "exact")
 )
+# XML has no such characters, or reads them as others.
+_NOT_XML = re.compile("[\x00-\x08\x0b-\x1f\ufffe\uffff]")
 
 
 def entities(values: Iterable[Any]) -> Iterator[Node | Edge]:
@@ -84,6 +87,8 @@ def to_networkx(rows: Iterable[Any], key: str | None, scalars: bool) -> networkx
 
 def _scalar(value: Any) -> Any:
     """The files of NetworkX have only strings, numbers and booleans."""
+    if isinstance(value, str) and _NOT_XML.search(value):
+        return _NOT_XML.sub(" ", value)
     if isinstance(value, (str, int, float)):
         return value
     if isinstance(value, Decimal):
@@ -113,18 +118,22 @@ def _restored(attributes: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def typed_rows(
-    graph: networkx.Graph, label: str, type: str, key: str, several_ends: Iterable[str]
+    graph: networkx.Graph, label: str, type: str, key: str, schema: Mapping[str, Any]
 ) -> tuple[Tables, Tables]:
-    """The nodes and edges by type. ``several_ends`` has names such as ``Person:LIKES:Post``."""
+    """The nodes and edges by type."""
     nodes: Tables = defaultdict(list)
     edges: Tables = defaultdict(list)
-    known = set(several_ends)
+    # A type with several ends has names such as Person:LIKES:Post.
+    known = {each["name"] for each in schema["edges"]}
+    keyless = {each["name"] for each in schema["nodes"] if not each.get("key")}
     found = {}
     for name, data in graph.nodes(data=True):
         attributes = _restored(data)
         own_key = attributes.get(KEY, attributes.get(key, name))
         found[name] = (_labels(attributes, label) or [label])[0], own_key
-        nodes[found[name][0]].append(_properties(attributes, key, name))
+        has_id = KEY in attributes and found[name][0] in keyless
+        own_id = {"id": own_key} if has_id else {}
+        nodes[found[name][0]].append(own_id | _properties(attributes, key, name))
     for source, target, attributes in graph.edges(data=True):
         (begin, first), (end, second) = found[source], found[target]
         name = attributes.get(TYPE, type)

@@ -51,8 +51,8 @@ def _choices(
 
     def of(table: str) -> dict[str, Any]:
         if table not in files:
-            message = f"The import has no table {table!r}"
-            raise InvalidRequestError(message, code="invalid_request", fix=f"name one of {[*files]}")
+            message, fix = f"The import has no table {table!r}", f"name one of {[*files]}"
+            raise InvalidRequestError(message, code="invalid_request", fix=fix)
         return choices[files[table]]
 
     for table, targets in (refs or {}).items():
@@ -276,7 +276,8 @@ class Client:
             )
 
         names = {each.name: each.name for each in paths}
-        choices = _choices({each.stem: each.name for each in paths} | names, refs, keys, edges, nodes)
+        stems = {each.stem: each.name for each in paths}
+        choices = _choices(stems | names, refs, keys, edges, nodes)
         if separator is not None:
             texts = [each for each in names if not _NOT_CSV.search(each)]
             if not texts:

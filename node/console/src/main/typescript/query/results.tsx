@@ -92,7 +92,7 @@ export function ResultBody(options: BodyOptions) {
                     </Suspense>
                 )}
                 {result.summary?.warnings?.map((warning) => (
-                    <p key={warning} className="changed" role="status">
+                    <p key={warning} className="changed query-warning" role="status">
                         {warning}
                     </p>
                 ))}

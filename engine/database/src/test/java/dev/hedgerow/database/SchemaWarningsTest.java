@@ -107,30 +107,33 @@ final class SchemaWarningsTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                    MATCH (r:Race) WHERE NOT r.year <> '1' ; <> is never false
-                    MATCH (:Race {state: 'ran'}) ; Race.state has the type enum(planned, run), and 'ran' is another STRING
-                    MATCH (r:Race {uuid: 'A'}) ; Write a UUID in lower case
+                            MATCH (r:Race) WHERE NOT r.year <> '1' ; <> is never false
+                            MATCH (:Race {state: 'ran'}) ; Race.state has the type enum(planned, run), and 'ran' is another STRING
+                            MATCH (r:Race {uuid: 'A'}) ; Write a UUID in lower case
+                            MATCH (r:Race) WHERE r.year IN split('2024', ',') ; is a STRING, so they never match
+                    MATCH (r:Race) WHERE r.day > '2020' + '-01-01' ; is a STRING
+                    MATCH (r:Race) WHERE r.year = $years[0] ; is a STRING
                     MATCH (r:Race) WHERE 1 IN r.tags ; an element of r.tags is a STRING and 1 is an INTEGER
-                    MATCH (r:Race) WHERE r.start > date() - duration('P9000D') ; is a DATE
-                    MATCH (r:Race)-->(t) WHERE t = 'Spa' ; Compare a property of t.
-                    MATCH (r:Race), (t:Track) WHERE r.id = t.id ; r.id is an INTEGER and t.id is a STRING
-                    MATCH (r:Race) WITH max(r.day) AS last WHERE last > '2020' ; last is a DATE
-                    MATCH (n) WHERE n:Track AND n.id = 7 ; n.id is a STRING
-                    CALL () { MATCH (r:Race) RETURN r } WITH r WHERE r.year = '1' ; r.year is an INTEGER
-                    CALL hedgerow.algo.pageRank() YIELD node WHERE node.year = '1' ; node.year is an INTEGER
-                    MATCH ()-[h:HeldAt*]->() WHERE all(x IN h WHERE x.since > 2000) ; Write x.since.year
-                    MATCH (r:Race) WHERE r.length > 1 ; Race has no property 'length', so it is always null. Read it from Track.
-                    MATCH ()-[:Won {since: date()}]->() ; Won has no property 'since'
-                    MATCH (:Track)-[:HeldAt]->(:Race) ; no relationship of HeldAt goes from Track to Race. Reverse the arrow.
-                    MATCH (:Driver)-[:HeldAt]->(:Race) ; Write (:Race)-[:HeldAt]->(:Track) or (:Driver)-[:Won]->(:Race).
-                    MATCH ()-[:HeldAt]->()-[:Won]->() ; from Track to
-                    MATCH (:Race)-[:HeldAt*2..]->() ; no such path of HeldAt
-                    MATCH (:Driver)-[*0..1]->(:Track) ; no such path goes from Driver to Track
-                    MATCH (:Race:Track) ; write :A|B
-                    MATCH (r:Race) WHERE r:Named ; this node has the type Race, and never Driver|Track
+                            MATCH (r:Race) WHERE r.start > date() - duration('P9000D') ; is a DATE
+                            MATCH (r:Race)-->(t) WHERE t = 'Spa' ; Compare a property of t.
+                            MATCH (r:Race), (t:Track) WHERE r.id = t.id ; r.id is an INTEGER and t.id is a STRING
+                            MATCH (r:Race) WITH max(r.day) AS last WHERE last > '2020' ; last is a DATE
+                            MATCH (n) WHERE n:Track AND n.id = 7 ; n.id is a STRING
+                            CALL () { MATCH (r:Race) RETURN r } WITH r WHERE r.year = '1' ; r.year is an INTEGER
+                            CALL hedgerow.algo.pageRank() YIELD node WHERE node.year = '1' ; node.year is an INTEGER
+                            MATCH ()-[h:HeldAt*]->() WHERE all(x IN h WHERE x.since > 2000) ; Write x.since.year
+                            MATCH (r:Race) WHERE r.length > 1 ; Race has no property 'length', so it is always null. Read it from Track.
+                            MATCH ()-[:Won {since: date()}]->() ; Won has no property 'since'
+                            MATCH (:Track)-[:HeldAt]->(:Race) ; no relationship of HeldAt goes from Track to Race. Reverse the arrow.
+                            MATCH (:Driver)-[:HeldAt]->(:Race) ; Write (:Race)-[:HeldAt]->(:Track) or (:Driver)-[:Won]->(:Race).
+                            MATCH ()-[:HeldAt]->()-[:Won]->() ; from Track to
+                            MATCH (:Race)-[:HeldAt*2..]->() ; no such path of HeldAt
+                            MATCH (:Driver)-[*0..1]->(:Track) ; no such path goes from Driver to Track
+                            MATCH (:Race:Track) ; write :A|B
+                            MATCH (r:Race) WHERE r:Named ; this node has the type Race, and never Driver|Track
                     """)
     void impossiblePartHasOneWarning(String clauses, String expected) {
-        Result result = session.run(clauses + " RETURN 1");
+        Result result = session.run(clauses + " RETURN 1", PARAMETERS);
 
         assertThat(result.rows()).isEmpty();
         assertThat(warnings(result)).singleElement().asString().contains(expected);

@@ -111,7 +111,12 @@ record Mismatch(Side left, String operator, Side right, Position position) {
     }
 
     private String never() {
-        return operator + (operator.equals("<>") ? " is never false" : " is never true");
+        // Other elements of a list can match.
+        return switch (operator) {
+            case "<>" -> "<> is never false";
+            case "IN" -> "they never match";
+            default -> operator + " is never true";
+        };
     }
 
     private static boolean isSame(Type one, Type other) {
@@ -156,7 +161,9 @@ record Mismatch(Side left, String operator, Side right, Position position) {
     }
 
     private String fix(Type one, Type other) {
-        if (one.name().equals("LIST") != other.name().equals("LIST") && operator.equals("=")) {
+        if (one.name().equals("LIST") != other.name().equals("LIST")
+                && operator.equals("=")
+                && !one.name().equals("VECTOR")) {
             return one.name().equals("LIST")
                     ? "Write %s IN %s.".formatted(right.text(), left.text())
                     : "Write %s IN %s.".formatted(left.text(), right.text());
@@ -186,7 +193,13 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                                     ? "datetime({date: %s})"
                                     : isDated ? "datetime({datetime: %s})" : null;
                     case "BOOLEAN" -> from.name().equals("INTEGER") ? "toBoolean(%s)" : null;
-                    case "INTEGER" -> isDated ? "%s.year, or another component" : null;
+                    case "INTEGER" ->
+                            isDated
+                                    ? "%s.year, or another component"
+                                            + (from.name().equals("ZONED DATETIME")
+                                                    ? " such as epochMillis"
+                                                    : "")
+                                    : null;
                     default -> null;
                 });
     }

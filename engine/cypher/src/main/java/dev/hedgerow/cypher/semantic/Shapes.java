@@ -36,6 +36,8 @@ record Shapes(TypeGraph schema, Budget budget) {
                     property(of(target, variables), name);
             case Expression.Subscript(Expression target, Literal(String name), _) ->
                     property(of(target, variables), name);
+            case Expression.Subscript(Expression target, Literal(Long _), _) ->
+                    of(target, variables).element();
             case Expression.Subscript(Expression target, _, _) ->
                     of(target, variables) instanceof Shape.ListOf list
                             ? list.element()
@@ -90,6 +92,7 @@ record Shapes(TypeGraph schema, Budget budget) {
                     any(arguments, variables) instanceof Shape.ListOf list
                             ? list.element()
                             : Shape.UNKNOWN;
+            case "split", "labels", "keys" -> list(Shape.named("STRING"));
             case "nodes" -> list(schema.all(true));
             case "relationships" -> list(schema.all(false));
             case "datetime" -> datetime(arguments);
@@ -128,6 +131,11 @@ record Shapes(TypeGraph schema, Budget budget) {
         if (is(left, Type::isNumber) && is(right, Type::isNumber)) {
             return Shape.named("NUMBER");
         }
+        if (operation.operator() == BinaryOperator.ADD
+                && is(left, Shapes::isString)
+                && is(right, Shapes::isString)) {
+            return Shape.named("STRING");
+        }
         boolean shifts =
                 operation.operator() == BinaryOperator.ADD
                         || operation.operator() == BinaryOperator.SUBTRACT;
@@ -137,6 +145,10 @@ record Shapes(TypeGraph schema, Budget budget) {
                         .reduce(Shape::or)
                         .orElseThrow()
                 : Shape.UNKNOWN;
+    }
+
+    private static boolean isString(Type type) {
+        return type.name().equals("STRING");
     }
 
     private static boolean isDated(Type type) {

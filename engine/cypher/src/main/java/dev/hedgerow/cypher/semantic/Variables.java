@@ -15,18 +15,18 @@ import java.util.Set;
  * hidden.
  */
 final class Variables {
-    private final Map<String, Binding> types;
+    private final Map<String, Declared> types;
 
     /** Variables of the outer query. They stay in scope until the end of the subquery. */
     private final Set<String> imports;
 
-    private record Binding(StaticType type, Shape shape) {}
+    private record Declared(StaticType type, Shape shape) {}
 
     Variables() {
         this(new LinkedHashMap<>(), Set.of());
     }
 
-    private Variables(Map<String, Binding> types, Set<String> imports) {
+    private Variables(Map<String, Declared> types, Set<String> imports) {
         this.types = types;
         this.imports = imports;
     }
@@ -67,7 +67,7 @@ final class Variables {
 
     Variables with(Variable variable, StaticType type, Shape shape) {
         Variables copy = copy();
-        copy.types.put(variable.name(), new Binding(type, shape));
+        copy.types.put(variable.name(), new Declared(type, shape));
         return copy;
     }
 
@@ -76,17 +76,17 @@ final class Variables {
     }
 
     void put(String name, StaticType type) {
-        types.put(name, new Binding(type, Shape.UNKNOWN));
+        types.put(name, new Declared(type, Shape.UNKNOWN));
     }
 
     Shape shape(String name) {
-        Binding binding = types.get(name);
+        Declared binding = types.get(name);
         return binding == null ? Shape.UNKNOWN : binding.shape();
     }
 
     /** Records what the schema says about a variable. */
     void narrow(String name, Shape shape) {
-        types.computeIfPresent(name, (_, known) -> new Binding(known.type(), shape));
+        types.computeIfPresent(name, (_, known) -> new Declared(known.type(), shape));
     }
 
     /** Gives the variables that others have too their bindings from there. */
@@ -105,7 +105,7 @@ final class Variables {
 
     /** The type of a variable that must exist. */
     StaticType type(Variable variable) {
-        Binding binding = types.get(variable.name());
+        Declared binding = types.get(variable.name());
         if (binding == null) {
             String fix = SpellingSuggester.fix(variable.name(), names());
             throw CypherError.UNDEFINED_VARIABLE.at(
