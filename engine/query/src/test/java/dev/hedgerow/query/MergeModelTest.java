@@ -2,7 +2,6 @@ package dev.hedgerow.query;
 
 import static dev.hedgerow.query.ModelMerge.base;
 import static dev.hedgerow.query.ModelMerge.best;
-import static dev.hedgerow.query.ModelMerge.cannotExpress;
 import static dev.hedgerow.query.ModelMerge.conflicts;
 import static dev.hedgerow.query.ModelMerge.dispute;
 import static dev.hedgerow.query.ModelMerge.lost;
@@ -723,9 +722,6 @@ class MergeModelTest {
                     Stream.of(conflicts(rows), lostHere, lostThere)
                             .flatMap(Set::stream)
                             .collect(Collectors.toSet());
-            if (!found.equals(expected) && cannotExpress(ours, theirs, schema)) {
-                return;
-            }
             assertThat(found).hasSameElementsAs(expected);
             MergeRequest request = asked;
             boolean take = random.nextBoolean();

@@ -73,7 +73,8 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
 
     /**
      * The result of remembering or forgetting. A request that is repeated with its idempotency key
-     * gets the same {@code ids}, but reports nothing as known or deleted.
+     * gets the same ids, also those that are known or deleted, but no hints at similar facts or
+     * entities.
      *
      * @param ids of the given facts, in their order
      * @param known those of these ids whose text was there before

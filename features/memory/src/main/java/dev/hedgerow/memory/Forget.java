@@ -30,7 +30,7 @@ final class Forget extends MemoryWrite {
                 WHERE coalesce(same.scope, '') = coalesce(f.scope, '') AND coalesce(same.when, '') = coalesce(f.when, '')
                 RETURN coalesce(same, f)
               } AS fact
-              WITH DISTINCT fact, elementId(fact) AS key
+              WITH DISTINCT fact, elementId(fact) AS key ORDER BY key
               DETACH DELETE fact
               RETURN collect(key)[..100] AS facts, count(key) AS count
             }
@@ -40,7 +40,7 @@ final class Forget extends MemoryWrite {
             CALL () {
               UNWIND $entities AS name
               MATCH (e:Entity {name: name}) WHERE NOT EXISTS { (e)<-[:ABOUT]-(:Fact) }
-              WITH e, elementId(e) AS key
+              WITH e, elementId(e) AS key ORDER BY key
               DETACH DELETE e
               RETURN collect(key) AS entities
             }
@@ -152,7 +152,15 @@ final class Forget extends MemoryWrite {
     }
 
     @Override
-    Result repeated(Attempt attempt) {
-        return new Result(List.of(), List.of(), List.of(), entities, List.of(), List.of(), 0, true);
+    Result repeated(Attempt attempt, CommittedWrite earlier) {
+        return new Result(
+                List.of(),
+                List.of(),
+                List.of(),
+                entities,
+                List.of(),
+                earlier.deleted(),
+                earlier.deletedFacts(),
+                true);
     }
 }

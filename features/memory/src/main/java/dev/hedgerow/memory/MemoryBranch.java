@@ -12,6 +12,7 @@ import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -222,10 +223,18 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
 
     /** Whether an earlier request with the idempotency key has made its commit. */
     boolean hasCommitted(CypherResource.Derived commit) {
+        return earlier(commit).isPresent();
+    }
+
+    /** What that commit has changed. */
+    CommittedWrite committed(CypherResource.Derived commit) {
+        return CommittedWrite.read(graph, name, earlier(commit).orElseThrow().commit());
+    }
+
+    private Optional<WriteOutcome.Committed> earlier(CypherResource.Derived commit) {
         return core.once()
                 .commitKey(principal, commit.key())
-                .flatMap(key -> graph.replay(key, name, commit.act()))
-                .isPresent();
+                .flatMap(key -> graph.replay(key, name, commit.act()));
     }
 
     QueryAnswer write(

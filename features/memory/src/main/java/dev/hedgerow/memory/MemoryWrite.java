@@ -153,7 +153,7 @@ abstract sealed class MemoryWrite permits Remember, Forget {
     abstract Optional<Result> attempt(Attempt attempt);
 
     /** The result for a request whose idempotency key has a commit. */
-    abstract Result repeated(Attempt attempt);
+    abstract Result repeated(Attempt attempt, CommittedWrite earlier);
 
     /**
      * @throws HedgerowException TRANSACTION_CONFLICT if its facts change again and again
@@ -161,7 +161,7 @@ abstract sealed class MemoryWrite permits Remember, Forget {
     final Result run(Attempt attempt) {
         for (int i = 0; i < ATTEMPTS; i++) {
             if (attempt.view().memory().hasCommitted(attempt.commit())) {
-                return repeated(attempt);
+                return repeated(attempt, attempt.view().memory().committed(attempt.commit()));
             }
             try {
                 Optional<Result> result = attempt(attempt);

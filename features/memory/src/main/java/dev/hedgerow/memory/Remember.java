@@ -137,7 +137,7 @@ final class Remember extends MemoryWrite {
                             similar,
                             List.of(),
                             List.of(),
-                            plan.deleted.stream().limit(Arguments.ITEMS_MAX).toList(),
+                            plan.deleted.stream().sorted().limit(Arguments.ITEMS_MAX).toList(),
                             plan.deleted.size(),
                             replaces());
                 });
@@ -145,27 +145,36 @@ final class Remember extends MemoryWrite {
 
     /** Another conversation can have forgotten a fact since, which then has no id. */
     @Override
-    Result repeated(Attempt attempt) {
-        List<String> ids =
-                given.stream()
-                        .map(fact ->
-                                attempt.neighbours(fact.text()).stream()
-                                        .filter(each ->
-                                                fact.replaces().contains(each.id())
-                                                        || isKnownAs(
-                                                                fact,
-                                                                attempt.view(),
-                                                                new FactDraft(each)))
-                                        .map(StoredFact::id)
-                                        .min(
-                                                Comparator.comparing((Long id) ->
-                                                                !fact.replaces().contains(id))
-                                                        .thenComparing(id -> id))
-                                        .map(Arguments::id)
-                                        .orElse(""))
-                        .toList();
+    Result repeated(Attempt attempt, CommittedWrite earlier) {
+        var ids = new ArrayList<String>();
+        var known = new LinkedHashSet<String>();
+        for (Given fact : given) {
+            Optional<StoredFact> stored =
+                    attempt.neighbours(fact.text()).stream()
+                            .filter(each ->
+                                    fact.replaces().contains(each.id())
+                                            || isKnownAs(fact, attempt.view(), new FactDraft(each)))
+                            .min(
+                                    Comparator.comparing((StoredFact each) ->
+                                                    !fact.replaces().contains(each.id()))
+                                            .thenComparing(StoredFact::id));
+            ids.add(stored.map(each -> Arguments.id(each.id())).orElse(""));
+            stored.filter(each ->
+                            !earlier.created().contains(each.key())
+                                    && given.stream()
+                                            .noneMatch(
+                                                    other -> other.replaces().contains(each.id())))
+                    .ifPresent(_ -> known.add(ids.getLast()));
+        }
         return new Result(
-                ids, List.of(), List.of(), List.of(), List.of(), List.of(), 0, replaces());
+                ids,
+                List.copyOf(known),
+                List.of(),
+                List.of(),
+                List.of(),
+                earlier.deleted(),
+                earlier.deletedFacts(),
+                replaces());
     }
 
     private boolean replaces() {

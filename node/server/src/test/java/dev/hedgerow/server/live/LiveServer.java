@@ -32,6 +32,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -193,11 +195,29 @@ public final class LiveServer implements AutoCloseable {
                 new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(models)));
     }
 
+    /** As {@link #withFlags}, with a wall clock that starts at this time. */
+    public static LiveServer startedAt(Instant time, Path folder, List<String> flags)
+            throws IOException {
+        Environment system = Environment.system();
+        Duration offset = Duration.between(system.clock().instant(), time);
+        return new LiveServer(
+                folder,
+                Limits.DEFAULT,
+                Quotas.DEFAULT,
+                new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(), flags),
+                system.withTime(InstantSource.offset(system.clock(), offset)));
+    }
+
     public LiveServer(Path folder, Limits limits, Quotas quotas) throws IOException {
         this(folder, limits, quotas, ALONE);
     }
 
     private LiveServer(Path folder, Limits limits, Quotas quotas, Mode mode) throws IOException {
+        this(folder, limits, quotas, mode, Environment.system());
+    }
+
+    private LiveServer(Path folder, Limits limits, Quotas quotas, Mode mode, Environment machine)
+            throws IOException {
         data = folder.resolve("data");
         NodeConfiguration configuration = configuration(read(mode.flags()), quotas, mode);
         var files = new NodeFiles(data, folder.resolve("home"));
@@ -209,7 +229,7 @@ public final class LiveServer implements AutoCloseable {
                         configuration,
                         files,
                         new Server.Settings("1", limits, Set.of(), Optional.empty()),
-                        Environment.system());
+                        machine);
         environment = server.environment();
         try {
             server.start(_ -> {});

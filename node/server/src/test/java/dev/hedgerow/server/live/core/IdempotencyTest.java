@@ -620,10 +620,7 @@ class IdempotencyTest {
             // the first load of a source runs meanwhile
             json.remove(List.of("behind", "operation", "types", "history"));
         }
-        if (json.has("notices")) {
-            // a memory answers a repetition from the present state
-            json.remove(List.of("known", "deleted", "deletedFacts"));
-        }
+
         if (json.has("heartbeatAt")) {
             // a heartbeat of the cell can arrive meanwhile
             json.remove(List.of("heartbeatAt", "storedBytes", "freeBytes", "memoryBytes"));

@@ -125,7 +125,9 @@ class BrokenStreamsTest {
         try (var server = new LiveServer(folder, IMPATIENT)) {
             try (Socket reader = exporting(server)) {
                 assertNothingRuns(server);
-                assertThat(reader.isConnected()).isTrue();
+                // The server has closed its end, so the rest ends long before the last row.
+                assertThat(reader.getInputStream().transferTo(OutputStream.nullOutputStream()))
+                        .isLessThan((long) ROWS * TEXT.length());
             }
             assertThat(rows(server)).isEqualTo(ROWS);
         }

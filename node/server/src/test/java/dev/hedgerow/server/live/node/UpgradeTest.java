@@ -7,6 +7,7 @@ import dev.hedgerow.egress.Egress;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.live.GraphTour;
 import dev.hedgerow.server.live.LiveFleet;
 import dev.hedgerow.server.live.LiveServer;
@@ -16,6 +17,8 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -94,11 +97,11 @@ class UpgradeTest {
                 .isZero();
     }
 
-    private static LiveServer node(Path folder) throws IOException {
+    private static LiveServer node(Path folder, Instant time) throws IOException {
         Path key =
                 Files.writeString(
                         folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
-        return LiveServer.withFlags(folder, List.of("--archive-key-file", key.toString()));
+        return LiveServer.startedAt(time, folder, List.of("--archive-key-file", key.toString()));
     }
 
     private static LiveServer.Answer ok(LiveServer.Answer answer) {
@@ -119,7 +122,7 @@ class UpgradeTest {
     }
 
     private static void write(Path folder) throws IOException {
-        try (var node = node(folder)) {
+        try (var node = node(folder, Environment.system().clock().instant())) {
             ok(node.post("/v1/graphs", Map.of("name", "notes")));
             Stream.of(
                             "CREATE CONSTRAINT ids FOR (n:Note) REQUIRE n.id IS UNIQUE",
@@ -246,7 +249,7 @@ class UpgradeTest {
         JsonNode expected = LiveServer.JSON.readTree(folder.resolve("expected.json"));
         Files.writeString(folder.resolve("data/token"), expected.get("token").asString());
         Egress.Archive archive;
-        try (var node = node(folder)) {
+        try (var node = node(folder, afterRelease(expected))) {
             archive = node.node().core().egress().archive();
             ok(
                     node.ask(
@@ -267,21 +270,36 @@ class UpgradeTest {
             assertThat(cypher(node, "notes", "main", "MATCH (n) RETURN count(n)"))
                     .hasToString("[[3]]");
 
-            // A day after the release the delivery has expired, and the task has run or expired
-            // too.
             for (String operation : List.of("task", "delivery")) {
                 String id = expected.get(operation).asString();
-                assertThat(node.post("/v1/operations/%s/cancel".formatted(id), null).status())
-                        .isIn(200, 202, 409);
-                node.ended(id);
+                ok(node.post("/v1/operations/%s/cancel".formatted(id), null));
+                assertThat(node.ended(id).get("state").asString())
+                        .as(operation)
+                        .isEqualTo("cancelled");
             }
-            String task = expected.get("task").asString();
-            if (!node.ended(task).get("state").asString().equals("succeeded")) {
-                succeed(node, "/v1/operations/%s/retry".formatted(task));
-            }
+            succeed(node, "/v1/operations/%s/retry".formatted(expected.get("task").asString()));
         }
 
         checkCopies(archive, expected);
+    }
+
+    /**
+     * Operations expire, so the fixture must not age. The id of an operation begins with its time.
+     */
+    private static Instant afterRelease(JsonNode expected) {
+        long millis =
+                expected.get("task")
+                        .asString()
+                        .substring(3, 13)
+                        .chars()
+                        .asLongStream()
+                        .reduce(
+                                0,
+                                (sum, digit) ->
+                                        32 * sum
+                                                + "0123456789abcdefghjkmnpqrstvwxyz"
+                                                        .indexOf((int) digit));
+        return Instant.ofEpochMilli(millis).plus(Duration.ofMinutes(5));
     }
 
     private void checkCopies(Egress.Archive archive, JsonNode expected) throws IOException {
@@ -299,7 +317,7 @@ class UpgradeTest {
         Path fetched = Files.createDirectory(folder.resolve("fetched"));
         Archives.fetch(archive, "control", Optional.empty(), fetched);
         RestoredDataFolder.restore(fetched, folder.resolve("cell/data"), false);
-        try (var node = node(folder.resolve("cell"))) {
+        try (var node = node(folder.resolve("cell"), afterRelease(expected))) {
             assertThat(answers(node, "notes")).isEqualTo(expected.get("answers"));
         }
     }
