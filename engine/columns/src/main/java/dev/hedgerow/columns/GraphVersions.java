@@ -35,34 +35,35 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Provides the version of any view of a graph, within a memory budget.
+ * Provides the version of any view of a graph, within a memory budget. The {@linkplain
+ * dev.hedgerow.columns package} describes the model and the races. Thread-safe.
  *
- * <p>A version that is not cached is derived from the nearest one in memory or in a snapshot file,
- * forwards or backwards, across branches and schema changes. Only if none is near enough is the
- * store scanned. A branch is derived through its fork point, so that its siblings share those
- * chunks.
+ * <p>Building a version can take microseconds or minutes, and many queries ask for the same one at
+ * once. So {@link #get} tries the sources in the order of their cost, and coalesces requests
+ * (single flight): a thread registers a {@link VersionTask} before it builds, and others that need
+ * the same task wait, and then look into the cache again.
  *
- * <p>One thread at a time derives the head of a branch, or one commit, and one thread at a time
- * does the slow work for a graph. The others wait, and then usually find a version or a near one.
- * {@link VersionReader} builds the versions, and {@link VersionCache} decides which ones stay.
+ * <p>One lock guards the {@link VersionCache} and the running tasks. {@link VersionReader} builds
+ * outside it. A thread takes tasks in the order target, {@code Slow}, {@code Vectors}, so waits
+ * form no cycle.
  */
 public final class GraphVersions {
     private static final System.Logger LOG = System.getLogger(GraphVersions.class.getName());
     private static final int MERGED_SHARE = 4;
 
-    private final BuildMemory building;
+    private final BuildMemory buildMemory;
     private final Clock clock;
     private final VersionReader reader;
     private final SearchIndexes search;
     private final VersionVectors vectors;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition done = lock.newCondition();
+    private final Condition taskEnded = lock.newCondition();
     private final MergedVersions merged;
 
     private final VersionCache cache;
 
     /** With the epoch of the view that each was started for. */
-    private final Map<VersionTask, Long> running = new HashMap<>();
+    private final Map<VersionTask, Long> runningTasks = new HashMap<>();
 
     private final ErasureEpochs epochs;
 
@@ -101,11 +102,12 @@ public final class GraphVersions {
         this.clock = clock;
         this.search = search;
         this.epochs = new ErasureEpochs(search);
-        this.building = new BuildMemory(budget, () -> underLock(this::afterEvictions));
+        this.buildMemory = new BuildMemory(budget, () -> underLock(this::enforceBudget));
         this.merged = new MergedVersions(budget / MERGED_SHARE);
         this.cache =
-                new VersionCache(budget, () -> search.bytes() + building.bytes() + merged.bytes());
-        this.reader = new VersionReader(budget, search, building, disk);
+                new VersionCache(
+                        budget, () -> search.bytes() + buildMemory.bytes() + merged.bytes());
+        this.reader = new VersionReader(budget, search, buildMemory, disk);
         this.vectors = new VersionVectors(reader);
     }
 
@@ -128,46 +130,53 @@ public final class GraphVersions {
             Graph graph, ViewAddress at, Deadline deadline, ResourceAccount account) {
         try (GraphView view = epochs.view(graph, at)) {
             var target = VersionTarget.of(graph, at, view);
-            GraphVersion version = get(target, deadline, account);
+            GraphVersion version = findOrBuild(target, deadline, account);
+            assert target.isSatisfiedBy(version)
+                    : "a reader of %s gets the version of %s"
+                            .formatted(view.lineage().commit(), version.commit());
+            assert version.epoch() >= view.lineage().epoch()
+                    : "a reader gets a version with erased rows";
             return vectors.isCurrent(version, view)
                     ? version
                     : account.offCpu(() -> withVectors(target, at, version, deadline));
         }
     }
 
-    private GraphVersion get(VersionTarget target, Deadline deadline, ResourceAccount account) {
+    private GraphVersion findOrBuild(
+            VersionTarget target, Deadline deadline, ResourceAccount account) {
         VersionTask task = target.task();
         while (true) {
             Optional<GraphVersion> cached = cached(target);
             if (cached.isPresent()) {
                 return cached.get();
             }
-            if (locked(() -> start(task, target))) {
-                return produce(target, task, deadline, account);
+            if (locked(() -> tryStartTask(task, target))) {
+                return buildAndEndTask(target, task, deadline, account);
             }
-            var _ = account.offCpu(() -> await(() -> !running.containsKey(task), deadline));
+            var _ = account.offCpu(() -> await(() -> !runningTasks.containsKey(task), deadline));
         }
     }
 
     private GraphVersion withVectors(
             VersionTarget target, ViewAddress at, GraphVersion found, Deadline deadline) {
         var task = new VersionTask.Vectors(target.graph().id());
-        var _ = await(() -> start(task, target), deadline);
+        var _ = await(() -> tryStartTask(task, target), deadline);
         try {
             GraphVersion known = cached(target).orElse(found);
             GraphVersion filled = vectors.filled(target.graph(), at, known, target.view());
             underLock(() -> {
                 cache.replace(known, filled);
-                afterEvictions();
+                enforceBudget();
             });
             return filled;
         } finally {
-            end(task);
+            endTask(task);
         }
     }
 
-    private boolean start(VersionTask task, VersionTarget target) {
-        return running.putIfAbsent(task, target.view().lineage().epoch()) == null;
+    private boolean tryStartTask(VersionTask task, VersionTarget target) {
+        assert lock.isHeldByCurrentThread() : "a task starts without the lock";
+        return runningTasks.putIfAbsent(task, target.view().lineage().epoch()) == null;
     }
 
     /**
@@ -194,62 +203,71 @@ public final class GraphVersions {
         });
     }
 
-    /** Ends the task before it waits for a CPU slot, because other queries wait for the task. */
-    private GraphVersion produce(
+    /**
+     * Derives a cheap version in the caller's CPU slot, and gives up the slot for anything else. It
+     * ends the task before it waits for a slot again, because other queries wait for the task.
+     */
+    private GraphVersion buildAndEndTask(
             VersionTarget target, VersionTask task, Deadline deadline, ResourceAccount account) {
-        Optional<GraphVersion> quick;
+        Optional<GraphVersion> cheap;
         try {
-            quick = cached(target).or(() -> derived(target, VersionCache.CHEAP, Optional.empty()));
+            cheap =
+                    cached(target)
+                            .or(() -> fromCache(target, VersionCache.CHEAP, Optional.empty()));
         } catch (RuntimeException | Error e) {
-            end(task);
+            endTask(task);
             throw e;
         }
-        if (quick.isPresent()) {
-            end(task);
-            return quick.get();
+        if (cheap.isPresent()) {
+            endTask(task);
+            return cheap.get();
         }
         return account.offCpu(() -> {
             try {
-                return slowly(target, deadline);
+                return buildOffCpu(target, deadline);
             } finally {
-                end(task);
+                endTask(task);
             }
         });
     }
 
-    private GraphVersion slowly(VersionTarget target, Deadline deadline) {
+    /**
+     * The expensive sources. One thread at a time tries them for a graph, because its result is
+     * usually near to what the next one wants.
+     */
+    private GraphVersion buildOffCpu(VersionTarget target, Deadline deadline) {
         var task = new VersionTask.Slow(target.graph().id());
-        var _ = await(() -> start(task, target), deadline);
+        var _ = await(() -> tryStartTask(task, target), deadline);
         try {
             // a damaged file must not be found again
             underLock(() -> cache.evict(target.graph().id(), reader::dropIfDamaged));
             long max = reader.costMax(target.view());
             return cached(target)
-                    .or(() -> derived(target, max, Optional.of(deadline)))
+                    .or(() -> fromCache(target, max, Optional.of(deadline)))
                     .or(() -> fromFile(target, max, deadline))
                     .or(() -> fromMain(target, max, deadline))
                     .orElseGet(() -> add(target, scan(target, deadline), VersionCache.SCANNED));
         } finally {
-            end(task);
+            endTask(task);
         }
     }
 
-    private void end(VersionTask task) {
+    private void endTask(VersionTask task) {
         underLock(() -> {
-            running.remove(task);
-            done.signalAll();
+            runningTasks.remove(task);
+            taskEnded.signalAll();
         });
     }
 
     /**
      * Empty if no cached version is near enough.
      *
-     * @param slow see {@link #throughFork}
+     * @param deadline see {@link #baseAtForkPoint}
      */
-    private Optional<GraphVersion> derived(
-            VersionTarget target, long costMax, Optional<Deadline> slow) {
-        return nearest(target, costMax, slow.isPresent())
-                .flatMap(base -> throughFork(target, base, costMax, slow))
+    private Optional<GraphVersion> fromCache(
+            VersionTarget target, long costMax, Optional<Deadline> deadline) {
+        return nearest(target, costMax, deadline.isPresent())
+                .flatMap(base -> baseAtForkPoint(target, base, costMax, deadline))
                 .flatMap(base -> derive(target, base));
     }
 
@@ -265,29 +283,32 @@ public final class GraphVersions {
      * The fork point gets its computed vectors first, or each branch would read all of them again.
      * A branch with many changes does without it: it would often write the same rows twice.
      *
-     * @param slow empty if the caller must not wait, and then the result is empty if vectors have
-     *     to be read
+     * @param deadline empty if the caller must not wait, and then the result is empty if vectors
+     *     have to be read
      */
-    private Optional<Base> throughFork(
-            VersionTarget target, Base base, long costMax, Optional<Deadline> slow) {
+    private Optional<Base> baseAtForkPoint(
+            VersionTarget target, Base base, long costMax, Optional<Deadline> deadline) {
         Commit.Lineage lineage = target.view().lineage();
         if (base.version().lineage().follows(lineage.tip().branch())) {
             return Optional.of(base);
         }
         try (GraphView fork = target.view().forkPoint()) {
-            var step = new VersionTarget(target.graph(), fork, false);
-            Optional<GraphVersion> found = cached(step);
+            var forkTarget = new VersionTarget(target.graph(), fork, false);
+            Optional<GraphVersion> found = cached(forkTarget);
             if (found.isEmpty()
                     && target.view()
                             .distanceFrom(fork.lineage(), VersionReader.CHANGES_MIN)
                             .isPresent()) {
-                found = derive(step, base);
+                found = derive(forkTarget, base);
             }
             if (found.isPresent() && !vectors.isCurrent(found.get(), fork)) {
-                if (slow.isEmpty()) {
+                if (deadline.isEmpty()) {
                     return Optional.empty();
                 }
-                found = Optional.of(withVectors(step, fork.address(), found.get(), slow.get()));
+                found =
+                        Optional.of(
+                                withVectors(
+                                        forkTarget, fork.address(), found.get(), deadline.get()));
             }
             return found.flatMap(version ->
                             target.view()
@@ -298,6 +319,7 @@ public final class GraphVersions {
     }
 
     private Optional<GraphVersion> derive(VersionTarget target, Base base) {
+        assert !lock.isHeldByCurrentThread() : "a derivation would block the queries of all graphs";
         Optional<GraphVersion> derived =
                 reader.derive(target.graph(), base.version(), target.view());
         derived.ifPresent(_ -> derivations.increment());
@@ -306,7 +328,7 @@ public final class GraphVersions {
     }
 
     private Optional<GraphVersion> fromFile(VersionTarget target, long costMax, Deadline deadline) {
-        return reader.saved(target.graph(), target.view(), costMax)
+        return reader.fromNearestFile(target.graph(), target.view(), costMax)
                 .flatMap(version -> {
                     GraphVersion saved =
                             add(target.graph().id(), version, VersionCache.SCANNED, true);
@@ -342,16 +364,17 @@ public final class GraphVersions {
     private Optional<GraphVersion> derivedFrom(
             VersionTarget target, GraphVersion version, long costMax, Deadline deadline) {
         return target.nearest(List.of(version), costMax)
-                .flatMap(base -> throughFork(target, base, costMax, Optional.of(deadline)))
+                .flatMap(base -> baseAtForkPoint(target, base, costMax, Optional.of(deadline)))
                 .flatMap(base -> derive(target, base));
     }
 
     private GraphVersion scan(VersionTarget target, Deadline deadline) {
-        Semaphore permits = building.scans(target.view());
+        assert !lock.isHeldByCurrentThread() : "a scan would block the queries of all graphs";
+        Semaphore permits = buildMemory.scans(target.view());
         var _ = await(permits::tryAcquire, deadline);
         try {
             scans.increment();
-            return reader.build(target.graph(), target.view());
+            return reader.scan(target.graph(), target.view());
         } finally {
             // the end of the task wakes the waiters
             permits.release();
@@ -362,19 +385,26 @@ public final class GraphVersions {
         return add(target.graph().id(), version, cost, target.asHead());
     }
 
+    /**
+     * Returns the version that readers get: a cached one that will do, or else this one. A version
+     * that an erasure has overtaken is not cached.
+     */
     private GraphVersion add(GraphId graph, GraphVersion version, long cost, boolean asHead) {
         return locked(() -> {
             if (!enterEpoch(graph, version.lineage().epoch())) {
                 return version;
             }
             GraphVersion cached = cache.add(graph, version, cost, asHead);
-            afterEvictions();
+            enforceBudget();
             return cached;
         });
     }
 
-    private void afterEvictions() {
-        reader.keepChunks(cache.trim());
+    /**
+     * Evicts what exceeds the budget, and gives the rest to the chunks of files. Needs the lock.
+     */
+    private void enforceBudget() {
+        reader.resizeChunkCache(cache.trim());
         merged.retain(cache::contains);
     }
 
@@ -395,14 +425,14 @@ public final class GraphVersions {
      */
     public void adopt(Graph graph, String branch, MergeOutcome.Merged merge) {
         merge.fastForward()
-                .ifPresent(step -> {
-                    GraphVersion merged = locked(() -> cache.peek(graph.id(), step.to()));
+                .ifPresent(fastForward -> {
+                    GraphVersion merged = locked(() -> cache.peek(graph.id(), fastForward.to()));
                     if (merged != null) {
                         adopt(
                                 graph,
                                 branch,
                                 merged,
-                                step.from(),
+                                fastForward.from(),
                                 merge.commit(),
                                 merge.counts().total());
                     }
@@ -429,7 +459,7 @@ public final class GraphVersions {
                     && lineage.schemaVersion() == version.schema().version()
                     && view.follows(parent)) {
                 GraphVersion head =
-                        reader.changed(graph, version, lineage, version.tables(), rows, 0);
+                        reader.afterChanges(graph, version, lineage, version.tables(), rows, 0);
                 var _ = add(graph.id(), head.withFill(version.fill()), 1 + rows, true);
             }
         } catch (HedgerowException e) {
@@ -521,7 +551,7 @@ public final class GraphVersions {
                             Failure.DEADLINE_EXCEEDED,
                             "The graph was not read into memory before the deadline. Try again.");
                 }
-                var _ = clock.await(lock, done, deadline.left(clock));
+                var _ = clock.await(lock, taskEnded, deadline.left(clock));
             }
             return true;
         });
@@ -568,7 +598,7 @@ public final class GraphVersions {
         boolean isIdle =
                 locked(() ->
                         enterEpoch(graph, epoch)
-                                && running.entrySet().stream()
+                                && runningTasks.entrySet().stream()
                                         .noneMatch(task ->
                                                 task.getKey().graph().equals(graph)
                                                         && task.getValue() < epoch));

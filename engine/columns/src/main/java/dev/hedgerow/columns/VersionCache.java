@@ -24,7 +24,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions in memory, by commit. Chunks that versions share count once. Not thread-safe.
+ * The versions in memory, by commit, and the accounting of their memory. Not thread-safe: {@link
+ * GraphVersions} has the lock.
+ *
+ * <p>Versions share most of their chunks, so none has a size of its own, and evicting one can free
+ * nothing. Each graph therefore has a {@link ChunkLedger}, which counts references to chunks. A
+ * version is <i>charged</i> to it exactly while it is <i>cached</i>, so that {@link #find} returns
+ * it, or <i>held</i> by a reader, or both.
  *
  * <p>A version is evicted in three cases:
  *
@@ -61,14 +67,14 @@ final class VersionCache {
     private static final int LIKELY = 16;
 
     private final long budget;
-    private final LongSupplier others;
-    private final Map<GraphId, Family> families = new HashMap<>();
+    private final LongSupplier otherBytes;
+    private final Map<GraphId, GraphEntries> byGraph = new HashMap<>();
 
     /** The versions that count: cached or held. */
     private final Map<GraphVersion, Entry> charged = new HashMap<>();
 
     /** The cached versions of all graphs, the least recently used first. */
-    private final LinkedHashSet<Entry> order = new LinkedHashSet<>();
+    private final LinkedHashSet<Entry> lru = new LinkedHashSet<>();
 
     /** The versions that have holders, the one that is held longest first. */
     private final LinkedHashSet<Entry> held = new LinkedHashSet<>();
@@ -76,18 +82,19 @@ final class VersionCache {
     /**
      * By tenant, the number of versions whose holders were ended, and have not released them yet.
      */
-    private final Map<String, Integer> ending = new ConcurrentHashMap<>();
+    private final Map<String, Integer> endingByTenant = new ConcurrentHashMap<>();
 
+    /** The sum of all ledgers. */
     private long bytes;
 
-    /** What these versions will free. */
+    /** What the versions of ended holders will free when they are released. */
     private volatile long endingBytes;
 
     /** The bytes that versions have added since their holders were last charged. */
-    private long uncharged;
+    private long bytesSinceMeasurement;
 
     /** The versions of one graph. */
-    private static final class Family {
+    private static final class GraphEntries {
         private final GraphId graph;
         private final ChunkLedger ledger = new ChunkLedger();
 
@@ -97,13 +104,13 @@ final class VersionCache {
         /** By the number of the branch on which the commit was made. */
         private final Map<Long, Entry> newest = new HashMap<>();
 
-        Family(GraphId graph) {
+        GraphEntries(GraphId graph) {
             this.graph = graph;
         }
     }
 
     private static final class Entry {
-        private final Family family;
+        private final GraphEntries ofGraph;
         private final GraphVersion version;
         private ChunkLedger.Charge charge;
 
@@ -114,18 +121,18 @@ final class VersionCache {
         private long cost;
 
         /** Whether it was used for anything but the head of its branch. */
-        private boolean shared;
+        private boolean isUsedByCommit;
 
         private final List<Holder> holders = new ArrayList<>(1);
 
         /** What only this version keeps alive, as of the last measurement. */
-        private long own;
+        private long exclusiveBytes;
 
         /** The tenant of its holders, once they were ended. */
-        private @Nullable String endedOf;
+        private @Nullable String endedTenant;
 
-        Entry(Family family, GraphVersion version, ChunkLedger.Charge charge) {
-            this.family = family;
+        Entry(GraphEntries ofGraph, GraphVersion version, ChunkLedger.Charge charge) {
+            this.ofGraph = ofGraph;
             this.version = version;
             this.charge = charge;
         }
@@ -145,10 +152,10 @@ final class VersionCache {
     }
 
     /**
-     * @param others the bytes of the budget that something else uses
+     * @param otherBytes the bytes of the budget that something else uses
      */
-    VersionCache(long budget, LongSupplier others) {
-        this.others = others;
+    VersionCache(long budget, LongSupplier otherBytes) {
+        this.otherBytes = otherBytes;
         this.budget = budget;
     }
 
@@ -158,32 +165,32 @@ final class VersionCache {
      * @param asHead whether it is wanted as the head of its own branch, so that a later one will do
      */
     @Nullable GraphVersion find(GraphId graph, Lineage wanted, boolean asHead) {
-        Family family = families.get(graph);
-        if (family == null) {
+        GraphEntries ofGraph = byGraph.get(graph);
+        if (ofGraph == null) {
             return null;
         }
-        Entry entry = asHead ? family.newest.get(wanted.tip().branch()) : null;
+        Entry entry = asHead ? ofGraph.newest.get(wanted.tip().branch()) : null;
         if (entry == null || wanted.commit().isAfter(entry.version.commit())) {
-            entry = family.cached.get(wanted.commit());
+            entry = ofGraph.cached.get(wanted.commit());
         }
         if (entry == null) {
             return null;
         }
-        entry.shared |= !asHead;
+        entry.isUsedByCommit |= !asHead;
         touch(entry);
         return entry.version;
     }
 
     /** The version of a commit, without counting that as a use. */
     @Nullable GraphVersion peek(GraphId graph, CommitTimestamp commit) {
-        Family family = families.get(graph);
-        Entry entry = family == null ? null : family.cached.get(commit);
+        GraphEntries ofGraph = byGraph.get(graph);
+        Entry entry = ofGraph == null ? null : ofGraph.cached.get(commit);
         return entry == null ? null : entry.version;
     }
 
     private void touch(Entry entry) {
-        order.addLast(entry);
-        entry.family.cached.putLast(entry.version.commit(), entry);
+        lru.addLast(entry);
+        entry.ofGraph.cached.putLast(entry.version.commit(), entry);
     }
 
     /**
@@ -195,12 +202,13 @@ final class VersionCache {
      *     versions
      */
     List<GraphVersion> neighbours(GraphId graph, Lineage target, boolean isThorough) {
-        Family family = families.get(graph);
-        if (family == null) {
+        GraphEntries ofGraph = byGraph.get(graph);
+        if (ofGraph == null) {
             return List.of();
         }
         Map<Relation, Neighbour> nearest = new EnumMap<>(Relation.class);
-        for (Entry entry : isThorough ? family.cached.values() : likely(family, target)) {
+        for (Entry entry : isThorough ? ofGraph.cached.values() : likely(ofGraph, target)) {
+            assert lru.contains(entry) : "an evicted version is still listed for its graph";
             long commit = entry.version.commit().value();
             long common = entry.version.lineage().commonUntil(target).value();
             Relation relation =
@@ -209,6 +217,7 @@ final class VersionCache {
                             : target.follows(entry.branch())
                                     ? Relation.LATER
                                     : Relation.OTHER_BRANCH;
+            // from the version back to the common ancestor, and from there to the target
             long time = (commit - common) + (target.commit().value() - common);
             nearest.merge(
                     relation,
@@ -219,18 +228,18 @@ final class VersionCache {
     }
 
     /** The most recently used versions, and the heads and fork points of the nearest ancestors. */
-    private static List<Entry> likely(Family family, Lineage target) {
+    private static List<Entry> likely(GraphEntries ofGraph, Lineage target) {
         Stream<Entry> related =
                 target.tip()
                         .downwards()
                         .limit(LIKELY)
                         .flatMap(each ->
                                 Stream.of(
-                                        family.newest.get(each.branch()),
-                                        family.cached.get(each.upTo())))
+                                        ofGraph.newest.get(each.branch()),
+                                        ofGraph.cached.get(each.upTo())))
                         .filter(Objects::nonNull);
         return Stream.concat(
-                        related, family.cached.sequencedValues().reversed().stream().limit(LIKELY))
+                        related, ofGraph.cached.sequencedValues().reversed().stream().limit(LIKELY))
                 .toList();
     }
 
@@ -256,18 +265,18 @@ final class VersionCache {
         }
         Entry entry = charge(graph, version);
         entry.cost = cost;
-        entry.shared = !asHead;
+        entry.isUsedByCommit = !asHead;
         touch(entry);
-        Entry previous = entry.family.newest.get(entry.branch());
+        Entry previous = entry.ofGraph.newest.get(entry.branch());
         if (previous == null || version.commit().isAfter(previous.version.commit())) {
-            entry.family.newest.put(entry.branch(), entry);
-            if (previous != null && !previous.shared) {
+            entry.ofGraph.newest.put(entry.branch(), entry);
+            if (previous != null && !previous.isUsedByCommit) {
                 entry.cost = Math.min(SCANNED, cost + previous.cost);
                 evict(previous);
             }
         }
         evictCheap(entry);
-        evictOldest();
+        enforceBudget();
         return version;
     }
 
@@ -277,39 +286,39 @@ final class VersionCache {
      */
     void replace(GraphVersion old, GraphVersion next) {
         Entry known = charged.get(old);
-        if (known == null || !order.contains(known) || old.equals(next)) {
+        if (known == null || !lru.contains(known) || old.equals(next)) {
             return;
         }
-        Entry entry = charge(known.family.graph, next);
+        Entry entry = charge(known.ofGraph.graph, next);
         entry.cost = known.cost;
-        entry.shared = known.shared;
-        entry.family.newest.replace(entry.branch(), known, entry);
+        entry.isUsedByCommit = known.isUsedByCommit;
+        entry.ofGraph.newest.replace(entry.branch(), known, entry);
         evict(known);
         touch(entry);
-        evictOldest();
+        enforceBudget();
     }
 
     private Entry charge(GraphId graph, GraphVersion version) {
         Entry entry = charged.get(version);
         if (entry == null) {
-            Family family = families.computeIfAbsent(graph, Family::new);
-            long before = family.ledger.bytes();
+            GraphEntries ofGraph = byGraph.computeIfAbsent(graph, GraphEntries::new);
+            long before = ofGraph.ledger.bytes();
             int indexes = version.tables().builtIndexes();
-            entry = new Entry(family, version, family.ledger.add(version.tables()::measure));
+            entry = new Entry(ofGraph, version, ofGraph.ledger.add(version.tables()::measure));
             entry.indexes = indexes;
-            bytes += family.ledger.bytes() - before;
-            uncharged += family.ledger.bytes() - before;
+            bytes += ofGraph.ledger.bytes() - before;
+            bytesSinceMeasurement += ofGraph.ledger.bytes() - before;
             charged.put(version, entry);
         }
         return entry;
     }
 
     private void evictCheap(Entry added) {
-        Family family = added.family;
+        GraphEntries ofGraph = added.ofGraph;
         long graph = added.version.size().counted();
         long allowed = graph + Math.max((long) (CHEAP_SHARE * graph), budget / BUDGET_SHARE);
-        while (family.ledger.bytes() > allowed) {
-            Entry victim = first(family.cached.values(), each -> each.cost <= CHEAP);
+        while (ofGraph.ledger.bytes() > allowed) {
+            Entry victim = oldestEvictable(ofGraph.cached.values(), each -> each.cost <= CHEAP);
             if (victim == null) {
                 return;
             }
@@ -319,84 +328,91 @@ final class VersionCache {
 
     /** Evicts what exceeds the budget, and returns the bytes that are free. */
     long trim() {
-        evictOldest();
-        return budget - bytes - others.getAsLong();
+        enforceBudget();
+        return budget - bytes - otherBytes.getAsLong();
     }
 
-    private void evictOldest() {
+    /** Evicts in LRU order, and ends holders where that cannot help. */
+    private void enforceBudget() {
         if (excess() <= 0) {
             return;
         }
         // A measurement costs as much as the versions did, so it waits until they have grown.
-        boolean measures = uncharged > budget / BUDGET_SHARE;
-        if (measures) {
-            uncharged = 0;
-            List<Entry> uncached = measured(each -> !order.contains(each));
-            end(uncached, uncached.stream().mapToLong(each -> each.own).sum() - budget / 2);
+        boolean isMeasurementDue = bytesSinceMeasurement > budget / BUDGET_SHARE;
+        if (isMeasurementDue) {
+            bytesSinceMeasurement = 0;
+            List<Entry> uncached = measureExclusiveBytes(each -> !lru.contains(each));
+            endHolders(
+                    uncached,
+                    uncached.stream().mapToLong(each -> each.exclusiveBytes).sum() - budget / 2);
         }
         while (excess() > 0) {
-            Entry victim = first(order, _ -> true);
+            Entry victim = oldestEvictable(lru, _ -> true);
             if (victim == null) {
                 break;
             }
             evict(victim);
         }
-        if (measures && excess() > budget / 4) {
-            end(
-                    measured(each -> order.isEmpty() || !each.equals(order.getLast())),
+        if (isMeasurementDue && excess() > budget / 4) {
+            endHolders(
+                    measureExclusiveBytes(each -> lru.isEmpty() || !each.equals(lru.getLast())),
                     excess() - budget / 4);
         }
     }
 
     private long excess() {
-        return bytes - endingBytes + others.getAsLong() - budget;
+        return bytes - endingBytes + otherBytes.getAsLong() - budget;
     }
 
     /**
      * Measures what each of some held versions would free if they were released in this order, by
      * taking them out of the ledger.
      */
-    private List<Entry> measured(Predicate<Entry> condition) {
-        List<Entry> some =
+    private List<Entry> measureExclusiveBytes(Predicate<Entry> condition) {
+        List<Entry> endable =
                 held.stream()
                         .filter(each ->
-                                each.endedOf == null
+                                each.endedTenant == null
                                         && each.holders.stream()
                                                 .allMatch(holder -> holder.end().isPresent()))
                         .filter(condition)
                         .toList();
         // Those that are ending go first, or what they share with others would count for nobody.
         List<Entry> all =
-                Stream.concat(held.stream().filter(each -> each.endedOf != null), some.stream())
+                Stream.concat(
+                                held.stream().filter(each -> each.endedTenant != null),
+                                endable.stream())
                         .toList();
         for (Entry each : all) {
-            long before = each.family.ledger.bytes();
-            each.family.ledger.remove(each.charge);
-            long freed = before - each.family.ledger.bytes();
+            long before = each.ofGraph.ledger.bytes();
+            each.ofGraph.ledger.remove(each.charge);
+            long freed = before - each.ofGraph.ledger.bytes();
             bytes -= freed;
-            each.own = each.endedOf == null ? freed : each.own;
+            each.exclusiveBytes = each.endedTenant == null ? freed : each.exclusiveBytes;
         }
         for (Entry each : all) {
-            long before = each.family.ledger.bytes();
-            each.charge = each.family.ledger.add(each.version.tables()::measure);
-            bytes += each.family.ledger.bytes() - before;
+            long before = each.ofGraph.ledger.bytes();
+            each.charge = each.ofGraph.ledger.add(each.version.tables()::measure);
+            bytes += each.ofGraph.ledger.bytes() - before;
         }
-        return some;
+        return endable;
     }
 
     /** Ends holders of these versions until that frees so many bytes. */
-    private void end(List<Entry> candidates, long wanted) {
-        var left = new ArrayList<>(candidates);
-        for (long freed = 0; freed < wanted && !left.isEmpty(); ) {
-            Entry victim = ofGreediest(ofGreediest(left, Entry::tenant), Entry::account).getFirst();
-            left.remove(victim);
-            freed += victim.own;
-            addEnding(victim.own);
-            victim.endedOf = victim.tenant();
-            ending.merge(victim.tenant(), 1, Integer::sum);
+    private void endHolders(List<Entry> candidates, long wanted) {
+        var remaining = new ArrayList<>(candidates);
+        for (long freed = 0; freed < wanted && !remaining.isEmpty(); ) {
+            Entry victim =
+                    ofLargestOwner(ofLargestOwner(remaining, Entry::tenant), Entry::account)
+                            .getFirst();
+            remaining.remove(victim);
+            freed += victim.exclusiveBytes;
+            addEnding(victim.exclusiveBytes);
+            victim.endedTenant = victim.tenant();
+            endingByTenant.merge(victim.tenant(), 1, Integer::sum);
             victim.holders.forEach(holder -> holder.end().ifPresent(Runnable::run));
             // Nobody else gets it, so that it is gone with these holders.
-            if (order.contains(victim)) {
+            if (lru.contains(victim)) {
                 evict(victim);
             }
         }
@@ -407,14 +423,14 @@ final class VersionCache {
         endingBytes += more;
     }
 
-    private static List<Entry> ofGreediest(List<Entry> entries, Function<Entry, String> owner) {
+    private static List<Entry> ofLargestOwner(List<Entry> entries, Function<Entry, String> owner) {
         return entries.stream()
                 .collect(Collectors.groupingBy(owner, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .max(
                         Comparator.comparingLong(
-                                same -> same.stream().mapToLong(each -> each.own).sum()))
+                                same -> same.stream().mapToLong(each -> each.exclusiveBytes).sum()))
                 .orElseThrow();
     }
 
@@ -423,13 +439,13 @@ final class VersionCache {
      * needs no lock.
      */
     boolean isEnding(String tenant) {
-        return endingBytes > budget / 4 && ending.getOrDefault(tenant, 0) > 1;
+        return endingBytes > budget / 4 && endingByTenant.getOrDefault(tenant, 0) > 1;
     }
 
     /** The most recently used version stays, and evicting one that is held would free nothing. */
-    private @Nullable Entry first(Iterable<Entry> entries, Predicate<Entry> condition) {
+    private @Nullable Entry oldestEvictable(Iterable<Entry> entries, Predicate<Entry> condition) {
         for (Entry each : entries) {
-            if (each.holders.isEmpty() && !each.equals(order.getLast()) && condition.test(each)) {
+            if (each.holders.isEmpty() && !each.equals(lru.getLast()) && condition.test(each)) {
                 return each;
             }
         }
@@ -437,31 +453,31 @@ final class VersionCache {
     }
 
     private void evict(Entry entry) {
-        order.remove(entry);
-        entry.family.cached.remove(entry.version.commit());
-        entry.family.newest.remove(entry.branch(), entry);
+        lru.remove(entry);
+        entry.ofGraph.cached.remove(entry.version.commit());
+        entry.ofGraph.newest.remove(entry.branch(), entry);
         dischargeIfUnused(entry);
     }
 
     private void dischargeIfUnused(Entry entry) {
-        if (!entry.holders.isEmpty() || order.contains(entry)) {
+        if (!entry.holders.isEmpty() || lru.contains(entry)) {
             return;
         }
-        ChunkLedger ledger = entry.family.ledger;
+        ChunkLedger ledger = entry.ofGraph.ledger;
         long before = ledger.bytes();
         ledger.remove(entry.charge);
         bytes += ledger.bytes() - before;
         charged.remove(entry.version);
         if (ledger.bytes() == 0) {
-            families.remove(entry.family.graph);
+            byGraph.remove(entry.ofGraph.graph);
         }
     }
 
     /** Evicts the versions of a graph that meet a condition. */
     void evict(GraphId graph, Predicate<GraphVersion> condition) {
-        Family family = families.get(graph);
-        if (family != null) {
-            for (Entry entry : new ArrayList<>(family.cached.values())) {
+        GraphEntries ofGraph = byGraph.get(graph);
+        if (ofGraph != null) {
+            for (Entry entry : new ArrayList<>(ofGraph.cached.values())) {
                 if (condition.test(entry.version)) {
                     evict(entry);
                 }
@@ -474,10 +490,10 @@ final class VersionCache {
         Entry entry = charge(graph, version);
         entry.holders.add(holder);
         held.add(entry);
-        if (entry.endedOf != null) {
+        if (entry.endedTenant != null) {
             holder.end().ifPresent(Runnable::run);
         }
-        evictOldest();
+        enforceBudget();
     }
 
     void release(GraphVersion version, Holder holder) {
@@ -485,23 +501,24 @@ final class VersionCache {
         entry.holders.remove(holder);
         if (entry.holders.isEmpty()) {
             held.remove(entry);
-            if (entry.endedOf != null) {
-                ending.computeIfPresent(entry.endedOf, (_, count) -> count == 1 ? null : count - 1);
-                addEnding(-entry.own);
-                entry.endedOf = null;
+            if (entry.endedTenant != null) {
+                endingByTenant.computeIfPresent(
+                        entry.endedTenant, (_, count) -> count == 1 ? null : count - 1);
+                addEnding(-entry.exclusiveBytes);
+                entry.endedTenant = null;
             }
         }
-        if (order.contains(entry) && entry.indexes != version.tables().builtIndexes()) {
+        if (lru.contains(entry) && entry.indexes != version.tables().builtIndexes()) {
             recharge(entry);
             evictCheap(entry);
         }
         dischargeIfUnused(entry);
-        evictOldest();
+        enforceBudget();
     }
 
     /** Counts the indexes that queries have built on first use. */
     private void recharge(Entry entry) {
-        ChunkLedger ledger = entry.family.ledger;
+        ChunkLedger ledger = entry.ofGraph.ledger;
         long before = ledger.bytes();
         ChunkLedger.Charge old = entry.charge;
         entry.indexes = entry.version.tables().builtIndexes();
@@ -512,12 +529,12 @@ final class VersionCache {
 
     boolean contains(GraphVersion version) {
         Entry entry = charged.get(version);
-        return entry != null && order.contains(entry);
+        return entry != null && lru.contains(entry);
     }
 
     /** The number of cached versions. */
     int size() {
-        return order.size();
+        return lru.size();
     }
 
     /** Approximate bytes of all cached and held versions. */

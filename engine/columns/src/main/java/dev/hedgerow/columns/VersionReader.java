@@ -33,9 +33,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds graph versions: incrementally from another version and the commits between them, from a
- * snapshot file, or by a full scan of the store. A version that needs more than half of the memory
- * budget spills its chunks to a file.
+ * Builds graph versions, and decides whether their chunks are in memory or in a file. It caches no
+ * version; {@link GraphVersions} chooses among its three sources: {@link #derive}, {@link
+ * #fromNearestFile} and {@link #scan}. Thread-safe.
+ *
+ * <p>A version spills to a file if {@link BuildMemory} refuses its builder more memory, or if it
+ * needs more than half of the budget. To measure a version takes time in proportion to the graph,
+ * which a small commit must not cost. So a derived version has an estimate ({@link Size}), and is
+ * measured again only if that has drifted by a sixteenth, or says that it must spill.
+ *
+ * <p>Versions that are derived from one in a file append to that file. A new one begins when most
+ * of it is obsolete.
  */
 final class VersionReader {
     private static final System.Logger LOG = System.getLogger(VersionReader.class.getName());
@@ -84,10 +92,10 @@ final class VersionReader {
     private final long budget;
     private final SearchIndexes search;
     private final BuildMemory memory;
-    private final @Nullable Files files;
+    private final @Nullable FileStorage files;
 
     /** What versions in files need. */
-    private record Files(
+    private record FileStorage(
             SnapshotFolder folder,
             ChunkCache cache,
             Environment environment,
@@ -107,10 +115,11 @@ final class VersionReader {
     /** The folder of snapshot files, and the threads and clock of their writers. */
     record Disk(Environment environment, Path folder) {}
 
-    private static Files files(long budget, Environment environment, Path folder) {
+    private static FileStorage files(long budget, Environment environment, Path folder) {
         var cache = new ChunkCache(budget);
         var snapshots = new SnapshotFolder(folder, cache);
-        return new Files(snapshots, cache, environment, new Checkpoints(snapshots, environment));
+        return new FileStorage(
+                snapshots, cache, environment, new Checkpoints(snapshots, environment));
     }
 
     /**
@@ -132,7 +141,7 @@ final class VersionReader {
     /** The version of a view; empty if the base's branch was deleted, or its file is damaged. */
     Optional<GraphVersion> derive(Graph graph, GraphVersion base, GraphView view) {
         try {
-            return withChanges(graph, base, view);
+            return applyChanges(graph, base, view);
         } catch (HedgerowException e) {
             if (dropIfDamaged(base)) {
                 return Optional.empty();
@@ -141,8 +150,8 @@ final class VersionReader {
         }
     }
 
-    private Optional<GraphVersion> withChanges(Graph graph, GraphVersion base, GraphView view) {
-        return writing(
+    private Optional<GraphVersion> applyChanges(Graph graph, GraphVersion base, GraphView view) {
+        return withChunkTarget(
                 () -> fileFor(graph, base.file(), base.tables()),
                 chunks -> {
                     boolean isMigrated = base.schema().version() != view.schema().version();
@@ -160,14 +169,16 @@ final class VersionReader {
                         return Optional.empty();
                     }
                     Tables tables = batches.finish();
+                    assert tables.schema().version() == view.schema().version()
+                            : "derived tables have another schema than their commit";
                     if (chunks.hasFile()) {
-                        return Optional.of(inFile(graph, view.lineage(), tables, chunks.file()));
+                        return Optional.of(spill(graph, view.lineage(), tables, chunks.file()));
                     }
                     long count = batches.count();
                     return Optional.of(
                             isMigrated && !onlyAdds(base.schema(), view.schema())
-                                    ? counted(graph, base, view.lineage(), tables, count)
-                                    : changed(
+                                    ? withMeasuredSize(graph, base, view.lineage(), tables, count)
+                                    : afterChanges(
                                             graph,
                                             base,
                                             view.lineage(),
@@ -186,7 +197,7 @@ final class VersionReader {
     }
 
     /** Runs a builder. A file that it has begun is deleted if it fails. */
-    private <T> T writing(Supplier<ChunkFile> file, Function<ChunkTarget, T> builder) {
+    private <T> T withChunkTarget(Supplier<ChunkFile> file, Function<ChunkTarget, T> builder) {
         ChunkTarget chunks =
                 files == null ? ChunkTarget.memory() : new ChunkTarget(memory::take, file);
         try (chunks) {
@@ -205,21 +216,22 @@ final class VersionReader {
      * @param changes the number of changed rows
      * @param columnBytes of new columns
      */
-    GraphVersion changed(
+    GraphVersion afterChanges(
             Graph graph,
             GraphVersion base,
             Commit.Lineage lineage,
             Tables tables,
             long changes,
             long columnBytes) {
-        GraphVersion version = resized(graph, base, lineage, tables, changes, columnBytes);
+        GraphVersion version =
+                withEstimatedSize(graph, base, lineage, tables, changes, columnBytes);
         if (files != null) {
             files.checkpoints().changed(graph, version, changes);
         }
         return version;
     }
 
-    private GraphVersion resized(
+    private GraphVersion withEstimatedSize(
             Graph graph,
             GraphVersion base,
             Commit.Lineage lineage,
@@ -239,12 +251,12 @@ final class VersionReader {
         if (base.file() != null
                 && lineage.tip().name().equals(Branch.MAIN)
                 && size.unsaved() > costMax(tables.count(), CHANGED_SHARE) / 2) {
-            return inFile(graph, lineage, tables, fileFor(graph, base.file(), tables));
+            return spill(graph, lineage, tables, fileFor(graph, base.file(), tables));
         }
         long bytes = size.bytes(tables);
         return (files != null && bytes > budget / 2)
                         || Math.abs(bytes - size.counted()) > size.counted() / UNCOUNTED_SHARE
-                ? counted(graph, base, lineage, tables, changes)
+                ? withMeasuredSize(graph, base, lineage, tables, changes)
                 : new GraphVersion(lineage, tables, size, base.file(), indexes(graph, lineage));
     }
 
@@ -258,16 +270,16 @@ final class VersionReader {
     }
 
     /** A version of the same commit, with more values in its columns. */
-    GraphVersion grown(Graph graph, GraphVersion base, Tables tables) {
-        return resized(graph, base, base.lineage(), tables, 0, 0);
+    GraphVersion withGrownColumns(Graph graph, GraphVersion base, Tables tables) {
+        return withEstimatedSize(graph, base, base.lineage(), tables, 0, 0);
     }
 
-    private GraphVersion counted(
+    private GraphVersion withMeasuredSize(
             Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
         Size size = Size.of(tables, base.size().unsaved() + 1 + changes);
         return files == null || size.counted() <= budget / 2
                 ? new GraphVersion(lineage, tables, size, base.file(), indexes(graph, lineage))
-                : inFile(graph, lineage, tables, fileFor(graph, base.file(), tables));
+                : spill(graph, lineage, tables, fileFor(graph, base.file(), tables));
     }
 
     /** The file that tables spill to: their present one, unless most of it is obsolete. */
@@ -282,7 +294,7 @@ final class VersionReader {
      *
      * @param costMax of deriving the view from it
      */
-    Optional<GraphVersion> saved(Graph graph, GraphView view, long costMax) {
+    Optional<GraphVersion> fromNearestFile(Graph graph, GraphView view, long costMax) {
         if (files == null) {
             return Optional.empty();
         }
@@ -318,29 +330,31 @@ final class VersionReader {
     }
 
     /**
-     * Reads a graph.
+     * Reads all rows of a view from the store.
      *
      * @throws HedgerowException LIMIT_EXCEEDED for a graph that needs more memory than there is
      */
-    GraphVersion build(Graph graph, GraphView view) {
+    GraphVersion scan(Graph graph, GraphView view) {
         Commit.Lineage lineage = view.lineage();
-        Files target = files;
+        FileStorage target = files;
         if (target == null) {
-            refuseAbove(graph, TableBuilder.estimate(view));
+            requireWithinBudget(graph, TableBuilder.estimate(view));
             Tables tables = Layouts.build(view, ChunkTarget.memory(), _ -> {});
             return version(graph, lineage, tables, null);
         }
-        refuseAbove(graph, TableBuilder.minimum(view));
+        requireWithinBudget(graph, TableBuilder.minimum(view));
         long begun = target.environment().clock().nanos();
         GraphVersion version =
-                writing(
+                withChunkTarget(
                         () -> target.folder().create(graph.id()),
                         chunks -> {
                             Tables tables =
                                     Layouts.build(
-                                            view, chunks, bytes -> refuseResident(graph, bytes));
+                                            view,
+                                            chunks,
+                                            bytes -> requireResidentWithinBudget(graph, bytes));
                             return chunks.hasFile()
-                                    ? inFile(graph, lineage, tables, chunks.file())
+                                    ? spill(graph, lineage, tables, chunks.file())
                                     : version(graph, lineage, tables, null);
                         });
         if (version.file() == null
@@ -352,13 +366,13 @@ final class VersionReader {
     }
 
     /** Keys, dictionaries and label sets cannot move to a file. */
-    private void refuseResident(Graph graph, long bytes) {
+    private void requireResidentWithinBudget(Graph graph, long bytes) {
         if (bytes > RESIDENT_BYTES_MIN) {
-            refuseAbove(graph, bytes);
+            requireWithinBudget(graph, bytes);
         }
     }
 
-    private void refuseAbove(Graph graph, long needed) {
+    private void requireWithinBudget(Graph graph, long needed) {
         if (needed > budget) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
@@ -370,12 +384,11 @@ final class VersionReader {
     }
 
     /** Moves all values to the file. */
-    private GraphVersion inFile(
-            Graph graph, Commit.Lineage lineage, Tables tables, ChunkFile file) {
+    private GraphVersion spill(Graph graph, Commit.Lineage lineage, Tables tables, ChunkFile file) {
         SnapshotFolder folder = Objects.requireNonNull(files).folder();
         try {
             Tables stored = tables.in(file);
-            refuseResident(graph, stored.bytes());
+            requireResidentWithinBudget(graph, stored.bytes());
             folder.save(
                     graph,
                     lineage.tip().name(),
@@ -388,7 +401,7 @@ final class VersionReader {
     }
 
     /** Bounds the memory for chunks of files. */
-    void keepChunks(long bytes) {
+    void resizeChunkCache(long bytes) {
         if (files != null) {
             files.cache().resize(Math.max(Math.max(CACHE_BYTES_MIN, budget / CACHE_SHARE), bytes));
         }

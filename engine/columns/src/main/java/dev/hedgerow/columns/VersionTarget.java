@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,15 @@ import java.util.Optional;
 record VersionTarget(Graph graph, GraphView view, boolean asHead) {
     static VersionTarget of(Graph graph, ViewAddress at, GraphView view) {
         return new VersionTarget(graph, view, at instanceof ViewAddress.Head && view.ownsCommit());
+    }
+
+    /** Whether a reader of the view may get this version. */
+    boolean isSatisfiedBy(GraphVersion version) {
+        CommitTimestamp wanted = view.lineage().commit();
+        return wanted.equals(version.commit())
+                || (asHead
+                        && version.commit().isAfter(wanted)
+                        && version.lineage().tip().branch() == view.lineage().tip().branch());
     }
 
     VersionTask task() {

@@ -64,7 +64,10 @@ public final class VersionVectors {
             return version;
         }
         GraphVersion filled =
-                filled(version, view, (base, fill) -> reader.grown(graph, base, fill.tables()));
+                filled(
+                        version,
+                        view,
+                        (base, fill) -> reader.withGrownColumns(graph, base, fill.tables()));
         if (!filled.missingVectors().isEmpty()) {
             listener.accept(graph.id(), at instanceof ViewAddress.Head ? at : view.address());
         }

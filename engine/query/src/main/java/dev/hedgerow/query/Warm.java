@@ -69,7 +69,7 @@ public final class Warm implements OperationType<Warm.Request> {
                 begins.run();
                 var _ = versions.get(graph, head, clock.deadline(TIMEOUT));
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             LOG.log(
                     Level.WARNING,
                     "The graph %s was loaded, but not read into memory".formatted(graph.id()),

@@ -42,6 +42,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -353,6 +354,28 @@ class LargeLoadTest {
             assertThat(repeated.replayed()).isTrue();
             assertThat(repeated.counts().total()).isEqualTo(30);
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 9)).hasSize(2);
+        }
+    }
+
+    @Test
+    void G11_repeatedInsertIsReplayedAlthoughItsRowsExist() {
+        try (var test = large(StoreKind.MEMORY)) {
+            var key = new IdempotencyKey("load-1", Environment.system().clock().instant());
+            List<Row> rows = people(test, 30);
+            Supplier<WriteOutcome> insert =
+                    () ->
+                            test.graph.load(
+                                    new LoadRequest(
+                                                    Branch.MAIN,
+                                                    List.of(RowSource.of("ops", rows)),
+                                                    "",
+                                                    "ann",
+                                                    Optional.of(key),
+                                                    (_, _) -> {})
+                                            .mode(LoadRequest.Mode.INSERT));
+            Committed first = insert.get().orThrow();
+
+            assertThat(insert.get()).isEqualTo(new Committed(first.commit(), first.counts(), true));
         }
     }
 

@@ -94,7 +94,7 @@ public final class StagedFork extends StagedGraph {
                                 taken -> load.put(space.unique(type.number(), taken), ref.tuple()));
             }
             for (Constraint.Index index : codec.indexes()) {
-                codec.place(index, ref, values)
+                codec.indexEntry(index, ref, values)
                         .ifPresent(place ->
                                 load.put(space.index(type.number(), place), BranchOverlay.PRESENT));
             }

@@ -142,7 +142,7 @@ public final class Finder {
             Map<Integer, @Nullable Object> values,
             Optional<? extends Ref> after,
             int limit) {
-        Tuple place = rowMapper.of(type).placesOf(index, null, values);
+        Tuple place = rowMapper.of(type).indexPrefix(index, null, values);
         Iterator<Entry> entries =
                 branchOverlay
                         .scan(

@@ -138,7 +138,7 @@ public final class IndexBackfill {
             Entry entry = entries.next();
             at = GraphKeys.ref(incompleteIndex.type(), entry.key());
             var place =
-                    typeRowCodec.place(
+                    typeRowCodec.indexEntry(
                             incompleteIndex.index(), at, typeRowCodec.decode(entry.value()));
             tx.put(branchOverlay.space().index(type, place.orElseThrow()), BranchOverlay.PRESENT);
             count++;

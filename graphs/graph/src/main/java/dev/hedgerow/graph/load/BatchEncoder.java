@@ -48,7 +48,7 @@ final class BatchEncoder {
     private final EntityType type;
     private final LoadRequest.Mode mode;
     private final Ids ids;
-    private final byte[] head;
+    private final byte[] sortPrefix;
 
     /** The rows that are left to the validator. */
     private final BitSet irregular = new BitSet();
@@ -76,7 +76,7 @@ final class BatchEncoder {
         this.type = type;
         this.mode = mode;
         this.ids = ids;
-        head = LoadedType.head(type);
+        sortPrefix = LoadedType.sortPrefix(type);
     }
 
     /** Checks the columns; empty if they do not fit the type in a way that concerns all rows. */
@@ -156,12 +156,12 @@ final class BatchEncoder {
     /**
      * Adds a row to the sorter, or returns false if it is left to the validator.
      *
-     * @param file its number in the {@link Places}
+     * @param file its number in the {@link SourceLocations}
      */
     boolean add(int row, int file, ExternalSorter sorter) {
         boolean getsId = hasGeneratedId && (id == null || id.isNull(row));
         RowOperation op = getsId ? RowOperation.INSERT : mode.op();
-        boolean isPart = LoadedRow.isPart(op, given, type);
+        boolean isPart = LoadedRow.isPartial(op, given, type);
         if (irregular.get(row)
                 || !(isPart || isComplete)
                 || (getsId && mode == LoadRequest.Mode.SYNC)
@@ -177,7 +177,7 @@ final class BatchEncoder {
                 key,
                 LoadedRow.value(
                         op,
-                        Places.encode(file, batch.lines()[row]),
+                        SourceLocations.encode(file, batch.lines()[row]),
                         isPart,
                         isComplete,
                         out.bytes()));
@@ -186,7 +186,7 @@ final class BatchEncoder {
 
     private boolean writeKey(int row, boolean getsId) {
         out.clear();
-        out.encoded(head, 0, head.length);
+        out.encoded(sortPrefix, 0, sortPrefix.length);
         for (int i = 0; i < ends.size(); i++) {
             out.beginNested();
             if (!write(ends.get(i), row)) {

@@ -27,13 +27,13 @@ public final class BulkCardinalityCheck implements AutoCloseable {
 
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
-    private final Places places;
+    private final SourceLocations locations;
     private final Consumer<Violation> violations;
 
     private final Map<DegreeLimit, Integer> numbers = new HashMap<>();
     private final List<DegreeLimit> checked = new ArrayList<>();
 
-    /** From (position of the limit, node key) to (change of the degree, place). */
+    /** From (position of the limit, node key) to (change of the degree, location). */
     private final ExternalSorter changes;
 
     public BulkCardinalityCheck(
@@ -41,7 +41,7 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             RowMapper rowMapper,
             LoadRequest.Limits limits,
             Consumer<Violation> violations) {
-        this(branchOverlay, rowMapper, limits, violations, new Places());
+        this(branchOverlay, rowMapper, limits, violations, new SourceLocations());
     }
 
     BulkCardinalityCheck(
@@ -49,8 +49,8 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             RowMapper rowMapper,
             LoadRequest.Limits limits,
             Consumer<Violation> violations,
-            Places places) {
-        this.places = places;
+            SourceLocations locations) {
+        this.locations = locations;
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
         this.violations = violations;
@@ -70,7 +70,7 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             byte[] node,
             long inserted,
             long deleted,
-            byte[] place) {
+            byte[] location) {
         if (inserted + deleted == 0) {
             return;
         }
@@ -79,11 +79,11 @@ public final class BulkCardinalityCheck implements AutoCloseable {
                     DegreeLimit.of(rowMapper.schema(), type, outgoing),
                     node,
                     inserted - deleted,
-                    place);
+                    location);
         }
         for (DegreeLimit limit : rowMapper.pending().limits()) {
             if (limit.counts(type.number(), outgoing)) {
-                add(limit, node, inserted - deleted, place);
+                add(limit, node, inserted - deleted, location);
             }
         }
     }
@@ -94,18 +94,18 @@ public final class BulkCardinalityCheck implements AutoCloseable {
         for (Entry entry : branchOverlay.scan(space -> space.rows(limit.end()))) {
             byte[] node = GraphKeys.node(entry.key()).key().encode();
             if (check.exists(node)) {
-                add(limit, node, 0, LoadedRow.mergePlace());
+                add(limit, node, 0, LoadedRow.mergeLocation());
             }
         }
     }
 
-    private void add(DegreeLimit limit, byte[] node, long change, byte[] place) {
+    private void add(DegreeLimit limit, byte[] node, long change, byte[] location) {
         if (numbers.putIfAbsent(limit, checked.size()) == null) {
             checked.add(limit);
         }
         changes.add(
                 Tuple.of(numbers.get(limit), Tuple.decode(node)).encode(),
-                Tuple.of(change, place).encode());
+                Tuple.of(change, location).encode());
     }
 
     /**
@@ -117,7 +117,7 @@ public final class BulkCardinalityCheck implements AutoCloseable {
             nodes.of(limit.end())
                     .forEachRemaining(node -> {
                         if (node.isNew()) {
-                            add(limit, node.key(), 0, node.place());
+                            add(limit, node.key(), 0, node.location());
                         }
                     });
         }
@@ -131,13 +131,13 @@ public final class BulkCardinalityCheck implements AutoCloseable {
                 next = sorted.peek();
             }
             Tuple key = Tuple.decode(first.key());
-            byte[] place = Tuple.decode(first.value()).bytes(1);
+            byte[] location = Tuple.decode(first.value()).bytes(1);
             checked.get((int) key.number(0))
                     .check(
                             branchOverlay,
                             key.tuple(1),
                             change,
-                            () -> places.decode(place, 0, place.length))
+                            () -> locations.decode(location, 0, location.length))
                     .ifPresent(violations);
         }
     }

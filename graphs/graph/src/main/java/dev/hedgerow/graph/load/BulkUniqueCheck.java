@@ -27,8 +27,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks {@code @unique} constraints of a load or a large merge. It sorts the values that rows
- * release and claim, and checks them as a whole, so that two rows can exchange their values.
+ * Checks the {@code @unique} constraints of a large load or merge, and writes their index entries.
+ *
+ * <p>A check of one row at a time would reject two rows that exchange their values. So each changed
+ * row <i>releases</i> its old values and <i>claims</i> its new ones, and these records are sorted
+ * by type, constraint and values. {@link #write} then decides each value with all its records at
+ * hand: at most one entity may claim it, and its stored holder, if there is one, must have released
+ * it.
  */
 public final class BulkUniqueCheck implements AutoCloseable {
     private final BranchOverlay branchOverlay;
@@ -37,8 +42,10 @@ public final class BulkUniqueCheck implements AutoCloseable {
     private final ExternalSorter sorter;
     private final SortedLookup stored;
 
-    /** Type and number of the rules whose stored entries have no meaning. */
-    private final Set<List<Long>> rebuilt = new HashSet<>();
+    /** The constraints whose stored entries are ignored, because {@link #rebuild} replaces them. */
+    private final Set<ConstraintId> rebuilt = new HashSet<>();
+
+    private record ConstraintId(int type, long number) {}
 
     public BulkUniqueCheck(
             BranchOverlay branchOverlay,
@@ -52,20 +59,29 @@ public final class BulkUniqueCheck implements AutoCloseable {
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
-    /** A node or edge that claims or releases the values of a constraint. */
-    private record ValueClaim(int type, Tuple values, boolean takes, Tuple entity, String place) {
+    /**
+     * A node or edge that claims or releases the values of a constraint.
+     *
+     * @param values the number of the constraint, and then the values
+     */
+    private record ValueUse(
+            int type, Tuple values, boolean isClaim, Tuple entity, String location) {
+        ConstraintId constraint() {
+            return new ConstraintId(type, values.number(0));
+        }
+
         byte[] key() {
             return Tuple.of(type).with(values).encode();
         }
 
         byte[] value() {
-            return Tuple.of(takes, entity, place).encode();
+            return Tuple.of(isClaim, entity, location).encode();
         }
 
-        static ValueClaim read(KeyedBytes record) {
+        static ValueUse read(KeyedBytes record) {
             Tuple key = Tuple.decode(record.key());
             Tuple value = Tuple.decode(record.value());
-            return new ValueClaim(
+            return new ValueUse(
                     Math.toIntExact(key.number(0)),
                     key.from(1),
                     value.bool(0),
@@ -115,7 +131,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
      */
     public void rebuild(TypeRowCodec type, Constraint.Unique unique, BulkLoadSink target) {
         int number = type.type().number();
-        rebuilt.add(List.of((long) number, (long) unique.number()));
+        rebuilt.add(new ConstraintId(number, unique.number()));
         for (Entry entry : branchOverlay.scan(space -> space.uniques(number, unique.number()))) {
             target.remove(branchOverlay.space().rebased(entry.key()));
         }
@@ -123,81 +139,79 @@ public final class BulkUniqueCheck implements AutoCloseable {
             Ref ref = GraphKeys.ref(type.type(), entry.key());
             type.unique(unique, ref, type.decode(entry.value()))
                     .map(values ->
-                            new ValueClaim(
-                                    number, values, true, ref.tuple(), LoadedRow.MERGE_PLACE))
+                            new ValueUse(
+                                    number, values, true, ref.tuple(), LoadedRow.MERGE_LOCATION))
                     .ifPresent(claim -> sorter.add(claim.key(), claim.value()));
         }
     }
 
-    private void add(LoadedRow row, Ref ref, Tuple values, boolean takes) {
-        var valueClaim = new ValueClaim(ref.type(), values, takes, ref.tuple(), row.place());
-        sorter.add(valueClaim.key(), valueClaim.value());
+    private void add(LoadedRow row, Ref ref, Tuple values, boolean isClaim) {
+        var use = new ValueUse(ref.type(), values, isClaim, ref.tuple(), row.location());
+        sorter.add(use.key(), use.value());
     }
 
     /** Checks and writes everything that was added. */
     public void write(BulkLoadSink target) {
         Iterator<KeyedBytes> sorted = sorter.sorted();
-        var same = new ArrayList<ValueClaim>();
+        var ofValue = new ArrayList<ValueUse>();
         byte[] key = {};
         while (sorted.hasNext()) {
             KeyedBytes next = sorted.next();
-            if (!same.isEmpty() && !Arrays.equals(key, next.key())) {
-                settle(target, key, same);
-                same.clear();
+            if (!ofValue.isEmpty() && !Arrays.equals(key, next.key())) {
+                decideValue(target, key, ofValue);
+                ofValue.clear();
             }
             key = next.key();
-            same.add(ValueClaim.read(next));
+            ofValue.add(ValueUse.read(next));
         }
-        if (!same.isEmpty()) {
-            settle(target, key, same);
+        if (!ofValue.isEmpty()) {
+            decideValue(target, key, ofValue);
         }
     }
 
-    private void settle(BulkLoadSink target, byte[] values, List<ValueClaim> turns) {
-        ValueClaim first = turns.getFirst();
+    private void decideValue(BulkLoadSink target, byte[] values, List<ValueUse> records) {
+        ValueUse first = records.getFirst();
         Set<Tuple> released = new HashSet<>();
-        for (ValueClaim each : turns) {
-            if (!each.takes()) {
+        for (ValueUse each : records) {
+            if (!each.isClaim()) {
                 released.add(each.entity());
             }
         }
-        ValueClaim taker = null;
-        for (ValueClaim valueClaim : turns) {
-            if (released.contains(valueClaim.entity())) {
+        ValueUse winner = null;
+        for (ValueUse use : records) {
+            if (released.contains(use.entity())) {
                 continue;
             }
-            if (taker == null) {
-                taker = valueClaim;
+            if (winner == null) {
+                winner = use;
             } else {
-                alike(valueClaim, taker.entity());
+                reportDuplicate(use, winner.entity());
             }
         }
         Key key = branchOverlay.space().unique(first.type(), first.values());
-        if (taker == null) {
+        if (winner == null) {
             target.remove(key);
             return;
         }
-        ValueClaim claim = taker;
-        holder(first, values)
+        ValueUse claim = winner;
+        storedHolder(first, values)
                 .filter(holder -> !released.contains(holder))
-                .ifPresent(holder -> alike(claim, holder));
+                .ifPresent(holder -> reportDuplicate(claim, holder));
         target.put(key, claim.entity().encode());
     }
 
-    private Optional<Tuple> holder(ValueClaim valueClaim, byte[] key) {
-        if (!rebuilt.isEmpty()
-                && rebuilt.contains(
-                        List.of((long) valueClaim.type(), valueClaim.values().number(0)))) {
+    private Optional<Tuple> storedHolder(ValueUse use, byte[] key) {
+        if (!rebuilt.isEmpty() && rebuilt.contains(use.constraint())) {
             return Optional.empty();
         }
         return stored.get(key, 0, key.length).map(Entry::tuple);
     }
 
-    private void alike(ValueClaim claim, Tuple holder) {
+    private void reportDuplicate(ValueUse claim, Tuple holder) {
         TypeRowCodec type = rowMapper.of(rowMapper.schema().find(claim.type()).orElseThrow());
         violations.addAlike(
                 Uniqueness.alike(
-                        claim.place(),
+                        claim.location(),
                         rowMapper.key(Ref.of(type.type(), claim.entity())),
                         rowMapper.key(Ref.of(type.type(), holder)),
                         rowMapper.describe(claim.type(), claim.values())),

@@ -70,30 +70,30 @@ public final class IndexedRowWriter {
         } else {
             var prepared =
                     Optional.ofNullable(after)
-                            .flatMap(values -> change.prepare(values, row.place(), violations));
+                            .flatMap(values -> change.prepare(values, row.location(), violations));
             plain(prepared.map(each -> row.whole(each.stored())).orElse(row), kind);
             uniques.add(row, change, before, prepared);
         }
         if (owned.covers(type.type())) {
-            owned.check(type.type(), row.place(), before, after).ifPresent(violations);
+            owned.check(type.type(), row.location(), before, after).ifPresent(violations);
         }
-        // Few rows are invalid, and only these need the text of their place.
+        // Few rows are invalid, and only these need the text of their location.
         if (!type.violations(after, "").isEmpty()) {
-            type.violations(after, row.place()).forEach(violations);
+            type.violations(after, row.location()).forEach(violations);
         }
         if (!type.isDerived()) {
             return;
         }
         Ref ref = row.ref();
         for (Constraint.Index index : type.indexes()) {
-            Optional<Tuple> old = type.place(index, ref, before);
-            Optional<Tuple> now = type.place(index, ref, after);
+            Optional<Tuple> old = type.indexEntry(index, ref, before);
+            Optional<Tuple> now = type.indexEntry(index, ref, after);
             if (!old.equals(now)) {
                 old.ifPresent(
-                        place -> target.remove(branchOverlay.space().index(ref.type(), place)));
-                now.ifPresent(place ->
+                        entry -> target.remove(branchOverlay.space().index(ref.type(), entry)));
+                now.ifPresent(entry ->
                         target.put(
-                                branchOverlay.space().index(ref.type(), place),
+                                branchOverlay.space().index(ref.type(), entry),
                                 BranchOverlay.PRESENT));
             }
         }

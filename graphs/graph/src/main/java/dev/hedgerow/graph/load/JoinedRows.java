@@ -37,8 +37,8 @@ final class JoinedRows implements AutoCloseable {
      */
     private static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
 
-    /** The place of what a sync deletes. */
-    static final byte[] SYNC = Places.encode("sync");
+    /** The location of what a sync deletes. */
+    static final byte[] SYNC = SourceLocations.encode("sync");
 
     final TableLoad tables;
     final BranchOverlay branch;
@@ -47,7 +47,7 @@ final class JoinedRows implements AutoCloseable {
     final TypeRowCodec relationships;
 
     private final RowMapper rowMapper;
-    private final Places places;
+    private final SourceLocations locations;
     private final Violations violations;
     private final LoadRequest.Limits limits;
     private final ExternalSorter rows;
@@ -67,13 +67,13 @@ final class JoinedRows implements AutoCloseable {
             RowMapper rowMapper,
             BranchOverlay branch,
             LoadRequest.Mode mode,
-            Places places,
+            SourceLocations locations,
             Violations violations) {
         this.tables = tables;
         this.rowMapper = rowMapper;
         this.branch = branch;
         this.mode = mode;
-        this.places = places;
+        this.locations = locations;
         this.violations = violations;
         limits = context.loads();
         nodes = rowMapper.of(rowMapper.schema().node(OpenRow.NODE).orElseThrow());
@@ -124,7 +124,7 @@ final class JoinedRows implements AutoCloseable {
             List<UUID> ends,
             @Nullable List<String> pattern,
             Predicate<UUID> isTaken,
-            byte[] place) {
+            byte[] location) {
         List<String> labels = shape.labels();
         List<String> merged =
                 pattern == null
@@ -164,7 +164,7 @@ final class JoinedRows implements AutoCloseable {
             row = isFree ? next : null;
         }
         row = row == null ? new OpenRow(ids.uuid(), labels, List.of(), properties) : row;
-        put(Change.Kind.INSERTED, row, ends, place);
+        put(Change.Kind.INSERTED, row, ends, location);
         return row.id();
     }
 
@@ -177,33 +177,36 @@ final class JoinedRows implements AutoCloseable {
             List<String> labels,
             OpenValues.ByName properties,
             List<UUID> ends,
-            byte[] place) {
+            byte[] location) {
         if (!labels.equals(before.labels()) || !properties.equals(before.properties())) {
             put(
                     Change.Kind.UPDATED,
                     new OpenRow(before.id(), labels, before.identity(), properties),
                     ends,
-                    place);
+                    location);
         }
     }
 
-    private void put(Change.Kind kind, OpenRow row, List<UUID> ends, byte[] place) {
+    private void put(Change.Kind kind, OpenRow row, List<UUID> ends, byte[] location) {
         TypeRowCodec codec = ends.isEmpty() ? nodes : relationships;
         Map<Integer, Object> values = row.values(ends.isEmpty());
         byte[] stored = codec.encode(values);
         if (stored.length > UNCHECKED_BYTES
-                && codec.check().checkTyped(new HashMap<>(values), text(place), RowCheck.Mode.WHOLE)
+                && codec.check()
+                                .checkTyped(
+                                        new HashMap<>(values), text(location), RowCheck.Mode.WHOLE)
                         instanceof RowCheck.Refused(List<Violation> all)) {
             all.forEach(violations::add);
         }
         RowOperation op = kind == Change.Kind.INSERTED ? RowOperation.INSERT : RowOperation.UPSERT;
-        rows.add(LoadedRow.key(ref(row, ends)), LoadedRow.value(op, place, false, false, stored));
+        rows.add(
+                LoadedRow.key(ref(row, ends)), LoadedRow.value(op, location, false, false, stored));
         count(row, kind);
     }
 
     /** The writer counts it, as it does the relationships that go with a node. */
-    void delete(OpenRow row, List<UUID> ends, byte[] place) {
-        rows.add(LoadedRow.key(ref(row, ends)), LoadedRow.deletion(place));
+    void delete(OpenRow row, List<UUID> ends, byte[] location) {
+        rows.add(LoadedRow.key(ref(row, ends)), LoadedRow.deletion(location));
     }
 
     void count(OpenRow row, Change.Kind kind) {
@@ -214,12 +217,12 @@ final class JoinedRows implements AutoCloseable {
         return counts.counts();
     }
 
-    String text(byte[] place) {
-        return places.decode(place, 0, place.length);
+    String text(byte[] location) {
+        return locations.decode(location, 0, location.length);
     }
 
-    void refuse(byte[] place, String problem, String fix) {
-        violations.add(text(place), problem, fix);
+    void refuse(byte[] location, String problem, String fix) {
+        violations.add(text(location), problem, fix);
     }
 
     @Override

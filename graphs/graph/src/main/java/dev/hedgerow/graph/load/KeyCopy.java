@@ -94,7 +94,7 @@ public final class KeyCopy {
                                 target,
                                 limits,
                                 new LoadWriter.Input(
-                                        new Places(),
+                                        new SourceLocations(),
                                         Optional.empty(),
                                         new UnreadRows(),
                                         steps ->
@@ -121,17 +121,17 @@ public final class KeyCopy {
 
     private void copy(Copy copy, Entry entry, ExternalSorter sorter, Violations violations) {
         Ref old = GraphKeys.ref(copy.before(), entry.key());
-        String place = current.key(old).toString();
+        String location = current.key(old).toString();
         Map<Integer, Object> row = copy.converter().convert(current.values(old, entry.value()));
         var given = new HashMap<Integer, @Nullable Object>();
         for (Property property : copy.after().type().properties()) {
             if (row.get(property.number()) instanceof RowConverter.Failed failed) {
-                violations.add(place, failed.problem(), failed.fix());
+                violations.add(location, failed.problem(), failed.fix());
                 return;
             }
             given.put(property.number(), row.get(property.number()));
         }
-        if (copy.after().check().checkTyped(given, place, RowCheck.Mode.WHOLE)
+        if (copy.after().check().checkTyped(given, location, RowCheck.Mode.WHOLE)
                 instanceof RowCheck.Refused(var problems)) {
             problems.forEach(violations::add);
         } else if (violations.isEmpty()) {
@@ -140,7 +140,7 @@ public final class KeyCopy {
                     LoadedRow.key(ref(copy, old, row)),
                     LoadedRow.value(
                             RowOperation.INSERT,
-                            Places.encode(place),
+                            SourceLocations.encode(location),
                             false,
                             true,
                             copy.after().encode(row)));

@@ -18,7 +18,7 @@ public final class LoadViolations extends Violations {
     /** The number of different problems that are distinguished; further ones are only counted. */
     private static final int KINDS_MAX = 10_000;
 
-    private static final Pattern PLACE = Pattern.compile("(.*?):([0-9]+)(:[0-9]+)?");
+    private static final Pattern LOCATION = Pattern.compile("(.*?):([0-9]+)(:[0-9]+)?");
 
     /**
      * Parts of a message that differ between rows with the same problem: values, keys and numbers.
@@ -65,10 +65,10 @@ public final class LoadViolations extends Violations {
 
     @Override
     public void add(Violation violation) {
-        Matcher place = PLACE.matcher(violation.place());
-        boolean placed = place.matches();
-        String file = placed ? place.group(1) : violation.place();
-        long line = placed ? Long.parseLong(place.group(2)) : 0;
+        Matcher location = LOCATION.matcher(violation.place());
+        boolean hasLine = location.matches();
+        String file = hasLine ? location.group(1) : violation.place();
+        long line = hasLine ? Long.parseLong(location.group(2)) : 0;
         var kind = new Kind(file, VALUES.matcher(violation.problem()).replaceAll("…"));
         @Nullable Group group = groups.get(kind);
         if (group != null) {

@@ -4,7 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.graph.load.LoadedRows.Found;
+import dev.hedgerow.graph.load.LoadedRows.Match;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -30,14 +30,31 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks sorted rows against each other and against stored rows, and writes the changes with a bulk
- * load. Everything is read once in key order: rows together with stored rows, ends of edges
- * together with nodes ({@link EndpointCheck}), and unique values together ({@link
- * BulkUniqueCheck}). So memory does not depend on the number of rows.
+ * Validates the sorted rows of a load, and passes the resulting changes to a {@link BulkLoadSink}.
+ *
+ * <p>A transaction checks constraints by point reads, and keeps what it has read. Here each check
+ * is a sort-merge join instead, so memory does not depend on the number of rows. {@link #write}
+ * makes these passes:
+ *
+ * <ol>
+ *   <li>Nodes, joined with the stored ones ({@link LoadedRows}). {@link LoadedNodes} records which
+ *       exist afterwards.
+ *   <li>Edges by source, joined with the stored edges and with their source nodes ({@link
+ *       EndpointCheck}).
+ *   <li>Inserted and deleted edges by target, joined with their target nodes. This writes the index
+ *       of incoming edges.
+ *   <li>The ids that an open graph retires.
+ *   <li>The degrees ({@link BulkCardinalityCheck}) and unique values ({@link BulkUniqueCheck}) that
+ *       the passes have collected.
+ * </ol>
+ *
+ * <p>A violation stops nothing, so that one answer has all problems, and invalid rows can reach the
+ * sink. The caller publishes only if there are no violations and no {@link #outdated} rows. An
+ * instance writes once, on one thread.
  */
 final class LoadWriter implements AutoCloseable {
     /** The number of steps between two progress reports. */
-    private static final int STRIDE = 10_000;
+    private static final int PROGRESS_INTERVAL = 10_000;
 
     private final BulkLoadSink target;
     private final BranchOverlay branchOverlay;
@@ -48,7 +65,7 @@ final class LoadWriter implements AutoCloseable {
     private final LoadedNodes nodes;
     private final BulkUniqueCheck uniques;
     private final BulkCardinalityCheck degrees;
-    private final IndexedRowWriter puts;
+    private final IndexedRowWriter rowWriter;
     private final ExternalSorter incoming;
     private final LoadedTypes types;
 
@@ -69,7 +86,7 @@ final class LoadWriter implements AutoCloseable {
      * @param deleted gets the values of each deleted row
      */
     record Input(
-            Places places,
+            SourceLocations locations,
             Optional<String> sync,
             UnreadRows unread,
             LongConsumer progress,
@@ -95,17 +112,17 @@ final class LoadWriter implements AutoCloseable {
         uniques = new BulkUniqueCheck(branchOverlay, rowMapper, limits, violations);
         degrees =
                 new BulkCardinalityCheck(
-                        branchOverlay, rowMapper, limits, violations::add, input.places());
-        puts =
+                        branchOverlay, rowMapper, limits, violations::add, input.locations());
+        rowWriter =
                 new IndexedRowWriter(
                         target, branchOverlay, uniques, rowMapper.pending(), violations::add);
         incoming = new ExternalSorter(limits.folder(), limits.partBytes());
-        types = LoadedTypes.of(branchOverlay, rowMapper, input.places());
+        types = LoadedTypes.of(branchOverlay, rowMapper, input.locations());
         retired = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
     /**
-     * Writes the rows to the load, unless one of them is invalid.
+     * Makes all passes.
      *
      * @param sorted rows in the form of {@link LoadedRow}
      */
@@ -115,19 +132,20 @@ final class LoadWriter implements AutoCloseable {
                         sorted, branchOverlay, rowMapper, limits, input.sync(), violations)) {
             for (LoadedType type : types.nodes()) {
                 for (var next = loaded.peek(type); next != null; next = loaded.peek(type)) {
-                    Change.Kind kind = put(loaded.take(next));
+                    Change.Kind kind = writeRow(loaded.take(next));
                     nodes.add(next, kind);
                     if (kind == Change.Kind.DELETED) {
-                        loaded.deleteEdges(next);
+                        loaded.cascade(next);
                     }
                 }
             }
             for (LoadedType type : types.edges()) {
-                outgoing(type, loaded);
+                writeBySource(type, loaded);
             }
+            assert loaded.isExhausted() : "the load has rows of a type that the schema lacks";
             outdated = loaded.outdated();
         }
-        incoming();
+        writeByTarget();
         retireIds();
         if (input.unread().isEmpty()) {
             degrees.check(nodes);
@@ -153,7 +171,7 @@ final class LoadWriter implements AutoCloseable {
     }
 
     private void step() {
-        if (++steps % STRIDE == 0) {
+        if (++steps % PROGRESS_INTERVAL == 0) {
             input.progress().accept(steps);
         }
     }
@@ -163,47 +181,47 @@ final class LoadWriter implements AutoCloseable {
      *
      * @return whether the row is new, exists before and after, or is deleted
      */
-    private Change.Kind put(Found found) {
+    private Change.Kind writeRow(Match match) {
         step();
-        TypeRowCodec type = found.row().type().rows();
-        boolean isNew = found.before().isEmpty();
+        TypeRowCodec type = match.row().type().rows();
+        boolean isNew = match.before().isEmpty();
         if (rowMapper.schema().isOpen() && type.type().name().equals(OpenRow.RETIRED)) {
-            retired.add(found.row().key(), BranchOverlay.PRESENT);
+            retired.add(match.row().key(), BranchOverlay.PRESENT);
         }
-        if (found.row().goes()) {
+        if (match.row().isDeletion()) {
             if (!isNew) {
-                Map<Integer, Object> before = type.decode(found.before().get().value());
-                puts.derived(found.row(), Change.Kind.DELETED, before, null);
+                Map<Integer, Object> before = type.decode(match.before().get().value());
+                rowWriter.derived(match.row(), Change.Kind.DELETED, before, null);
                 input.deleted().accept(before);
-                retire(found.row(), before, null);
+                retire(match.row(), before, null);
             }
             return Change.Kind.DELETED;
         }
         Change.Kind kind = isNew ? Change.Kind.INSERTED : Change.Kind.UPDATED;
-        if (found.row().isRefused()) {
+        if (match.row().isRefused()) {
             // The corrected row can give up its unique values.
-            found.before()
+            match.before()
                     .ifPresent(entry ->
                             uniques.add(
-                                    found.row(),
-                                    found.row().ref(),
+                                    match.row(),
+                                    match.row().ref(),
                                     type.decode(entry.value()),
                                     null));
             return kind;
         }
-        LoadedRow row = whole(found);
-        if (!isNew && Arrays.equals(found.before().get().value(), row.row())) {
+        LoadedRow row = completed(match);
+        if (!isNew && Arrays.equals(match.before().get().value(), row.row())) {
             return kind;
         }
-        if (isNew && puts.isPlain(type)) {
-            puts.plain(row, kind);
+        if (isNew && rowWriter.isPlain(type)) {
+            rowWriter.plain(row, kind);
             return kind;
         }
         Map<Integer, Object> after = type.decode(row.row());
         Map<Integer, Object> before =
-                found.before().map(entry -> type.decode(entry.value())).orElse(null);
+                match.before().map(entry -> type.decode(entry.value())).orElse(null);
         if (!after.equals(before)) {
-            puts.derived(row, kind, before, after);
+            rowWriter.derived(row, kind, before, after);
             retire(row, before, after);
         }
         return kind;
@@ -213,19 +231,19 @@ final class LoadWriter implements AutoCloseable {
      * The complete row: properties that it does not have are taken from the stored row or from the
      * defaults.
      */
-    private LoadedRow whole(Found found) {
-        LoadedRow row = found.row();
-        if (!row.isPart() || (row.isComplete() && found.before().isEmpty())) {
+    private LoadedRow completed(Match match) {
+        LoadedRow row = match.row();
+        if (!row.isPartial() || (row.isComplete() && match.before().isEmpty())) {
             return row;
         }
         TypeRowCodec type = row.type().rows();
         Map<Integer, @Nullable Object> given = row.given();
-        if (found.before().isPresent()) {
-            byte[] before = found.before().get().value();
+        if (match.before().isPresent()) {
+            byte[] before = match.before().get().value();
             return row.whole(
                     type.encode(TypedRow.updated(type.type().shape(), type.decode(before), given)));
         }
-        return switch (type.check().complete(given, row.place())) {
+        return switch (type.check().complete(given, row.location())) {
             case RowCheck.Row(Map<Integer, @Nullable Object> values) ->
                     row.whole(type.encode(TypedRow.over(Map.of(), values)));
             case RowCheck.Refused(var refused) -> {
@@ -275,7 +293,7 @@ final class LoadWriter implements AutoCloseable {
                                         Map.of(
                                                 OpenRow.ID,
                                                 Objects.requireNonNull(ref.key().get(0))));
-                puts.plain(
+                rowWriter.plain(
                         LoadedRow.read(
                                 type,
                                 new KeyedBytes(
@@ -286,7 +304,7 @@ final class LoadWriter implements AutoCloseable {
     }
 
     /** Writes all edges of a type, ordered by source. */
-    private void outgoing(LoadedType type, LoadedRows loaded) {
+    private void writeBySource(LoadedType type, LoadedRows loaded) {
         var edgeType = (EdgeType) type.type();
         var check = new EndpointCheck(branchOverlay, edgeType.from(), nodes);
         LoadedRow next = loaded.peek(type);
@@ -294,40 +312,42 @@ final class LoadWriter implements AutoCloseable {
             LoadedRow first = next;
             byte[] from = first.from();
             boolean exists = check.exists(from);
-            long fresh = 0;
+            long inserted = 0;
             long deleted = 0;
-            while (next != null && first.leavesWhere(next)) {
-                Found found = loaded.take(next);
-                Change.Kind kind = put(found);
-                boolean goes = kind == Change.Kind.DELETED;
-                if (found.before().isPresent() == goes) {
-                    fresh += goes ? 0 : 1;
-                    deleted += goes ? 1 : 0;
-                    incoming.add(next.byTarget(), EdgeByTarget.value(kind, next.placeText()));
-                } else if (found.orphan() && !goes) {
-                    incoming.add(next.byTarget(), EdgeByTarget.value(kind, next.placeText()));
+            while (next != null && first.hasSourceOf(next)) {
+                Match match = loaded.take(next);
+                Change.Kind kind = writeRow(match);
+                boolean isDeleted = kind == Change.Kind.DELETED;
+                boolean changesDegree = match.before().isPresent() == isDeleted;
+                if (changesDegree) {
+                    inserted += isDeleted ? 0 : 1;
+                    deleted += isDeleted ? 1 : 0;
                 }
-                if (!exists && !goes) {
-                    missing((EdgeRef) next.ref(), true, next.place());
+                // the input can keep an edge whose target it deletes, which the next pass reports
+                if (changesDegree || (match.hasDeletedEnd() && !isDeleted)) {
+                    incoming.add(next.byTarget(), EdgeByTarget.value(kind, next.encodedLocation()));
+                }
+                if (!exists && !isDeleted) {
+                    reportMissingEnd((EdgeRef) next.ref(), true, next.location());
                 }
                 next = loaded.peek(type);
             }
             if (exists) {
-                degrees.add(edgeType, true, from, fresh, deleted, first.placeText());
+                degrees.add(edgeType, true, from, inserted, deleted, first.encodedLocation());
             }
         }
     }
 
-    private void missing(EdgeRef edge, boolean source, String place) {
+    private void reportMissingEnd(EdgeRef edge, boolean source, String location) {
         if (!input.unread().canHave(rowMapper.schema().edge(edge.type()).end(source))) {
-            violations.add(Constraints.endMissing(place, rowMapper, edge, source));
+            violations.add(Constraints.endMissing(location, rowMapper, edge, source));
         }
     }
 
     /**
      * Writes all new and deleted edges again, ordered by target, and the edges of deleted nodes.
      */
-    private void incoming() {
+    private void writeByTarget() {
         Iterator<KeyedBytes> sorted = incoming.sorted();
         Key prefix = branchOverlay.space().incomingPrefix();
         EdgeByTarget next = EdgeByTarget.read(sorted);
@@ -338,9 +358,9 @@ final class LoadWriter implements AutoCloseable {
                 EdgeByTarget first = next;
                 byte[] to = first.to(type);
                 boolean exists = check.exists(to);
-                long fresh = 0;
+                long inserted = 0;
                 long deleted = 0;
-                while (next != null && next.isOf(type) && first.entersWhere(next, type)) {
+                while (next != null && next.isOf(type) && first.hasTargetOf(next, type)) {
                     step();
                     Key entry = prefix.with(next.key(), 0, next.key().length);
                     switch (next.kind()) {
@@ -349,24 +369,26 @@ final class LoadWriter implements AutoCloseable {
                             target.remove(entry);
                         }
                         case INSERTED -> {
-                            fresh++;
+                            inserted++;
                             target.put(entry, BranchOverlay.PRESENT);
                         }
                         case UPDATED -> {}
                     }
                     if (!exists && next.kind() != Change.Kind.DELETED) {
-                        missing(
+                        reportMissingEnd(
                                 next.edge(),
                                 false,
-                                input.places().decode(next.place(), 0, next.place().length));
+                                input.locations()
+                                        .decode(next.location(), 0, next.location().length));
                     }
                     next = EdgeByTarget.read(sorted);
                 }
                 if (exists) {
-                    degrees.add(edgeType, false, to, fresh, deleted, first.place());
+                    degrees.add(edgeType, false, to, inserted, deleted, first.location());
                 }
             }
         }
+        assert next == null : "an edge is missing from the index of incoming edges";
     }
 
     /**
@@ -376,10 +398,10 @@ final class LoadWriter implements AutoCloseable {
      * @param value from {@link #value}
      */
     private record EdgeByTarget(byte[] key, byte[] value) {
-        static byte[] value(Change.Kind kind, byte[] placeText) {
-            var value = new byte[1 + placeText.length];
+        static byte[] value(Change.Kind kind, byte[] encodedLocation) {
+            var value = new byte[1 + encodedLocation.length];
             value[0] = LoadedRow.code(kind);
-            System.arraycopy(placeText, 0, value, 1, placeText.length);
+            System.arraycopy(encodedLocation, 0, value, 1, encodedLocation.length);
             return value;
         }
 
@@ -401,11 +423,10 @@ final class LoadWriter implements AutoCloseable {
         }
 
         byte[] to(LoadedType type) {
-            int begin = type.number().length;
-            return Arrays.copyOfRange(key, begin + 1, Tuple.end(key, begin) - 1);
+            return LoadedRow.nodeKeyAt(key, type.number().length);
         }
 
-        boolean entersWhere(EdgeByTarget other, LoadedType type) {
+        boolean hasTargetOf(EdgeByTarget other, LoadedType type) {
             int end = Tuple.end(key, type.number().length);
             return end <= other.key.length && Arrays.equals(key, 0, end, other.key, 0, end);
         }
@@ -414,7 +435,7 @@ final class LoadWriter implements AutoCloseable {
             return LoadedRow.edgeByTarget(key);
         }
 
-        byte[] place() {
+        byte[] location() {
             return Arrays.copyOfRange(value, 1, value.length);
         }
     }

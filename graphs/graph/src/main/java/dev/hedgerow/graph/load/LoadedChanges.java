@@ -37,7 +37,7 @@ final class LoadedChanges {
             chunk.elements(CommitCodec.group(kind, row.type().type()));
         }
         chunk.beginNested();
-        chunk.encoded(row.key(), row.begin(), row.key().length);
+        chunk.encoded(row.key(), row.keyOffset(), row.key().length);
         chunk.endNested();
     }
 

@@ -42,7 +42,7 @@ public final class LoadedNodes implements AutoCloseable {
             return value[0] == GONE;
         }
 
-        byte[] place() {
+        byte[] location() {
             return Arrays.copyOfRange(value, 1, value.length);
         }
 
@@ -57,7 +57,7 @@ public final class LoadedNodes implements AutoCloseable {
 
     /** Adds a node. Types, and keys within a type, must ascend. */
     public void add(LoadedRow node, Change.Kind kind) {
-        byte[] text = node.placeText();
+        byte[] text = node.encodedLocation();
         var value = new byte[1 + text.length];
         value[0] =
                 switch (kind) {

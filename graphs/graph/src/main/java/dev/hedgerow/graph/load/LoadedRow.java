@@ -25,20 +25,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a bulk load or large merge between parsing and writing. Records are sorted with nodes
- * before edges, by type and key; edges by source first. The part of the key after the type equals
- * the stored key, so most rows are written without decoding.
+ * A record of the external sort of a large load or merge: one row, between parsing and writing.
  *
- * <p>A value is {@code [flags][2 B length][place][version][numbers][stored row]}. Only a row with a
- * condition has a version, and only a part of a row the tuple with the numbers of its properties.
+ * <p>Sorting and writing must not cost an object for each value. So the sort key ends with the
+ * bytes of the stored key, the value ends with those of the stored row, and most rows reach the
+ * store by two array copies. This class is a view of such a record, and decodes on demand.
+ *
+ * <pre>
+ * key of a node    (0, type, key...)
+ * key of an edge   (1, type, (source), (target), own key...)
+ * key by target    (type, (target), (source), own key...)
+ * value            [1 B flags][2 B length][source location][8 B ifVersion]?[numbers]?[stored row]
+ * </pre>
+ *
+ * <p>Keys are tuples, so nodes sort before edges, and edges by source. Only a conditional row has a
+ * version. Only a <i>partial</i> row, which leaves other properties as they are stored, has the
+ * tuple with the numbers of its properties.
+ *
+ * <p>The first byte has two meanings. In a load it holds what the input asks for, such as {@link
+ * #mustBeAbsent}, and {@link LoadWriter} finds out what that changes. In a merge it holds the
+ * {@link #kind} of a change that is decided already. The records exist only in temporary files.
  */
 public final class LoadedRow {
-    private static final int HEAD = 3;
-    private static final int ABSENT = 1;
-    private static final int PRESENT = 2;
-    private static final int PART = 4;
-    private static final int GOES = 8;
-    private static final int VERSION = 16;
+    private static final int HEADER_BYTES = 3;
+    private static final int MUST_BE_ABSENT = 1;
+    private static final int MUST_BE_PRESENT = 2;
+    private static final int PARTIAL = 4;
+    private static final int DELETION = 8;
+    private static final int HAS_VERSION = 16;
     private static final int COMPLETE = 32;
 
     private static final int REFUSED = 64;
@@ -48,10 +62,11 @@ public final class LoadedRow {
     private static final byte UPDATED = (byte) 0x80;
     private static final byte DELETED = (byte) 0xc0;
 
-    /** The place of a row that comes from a merge, in violations. */
-    public static final String MERGE_PLACE = "merge";
+    /** The location of a row that comes from a merge, in violations. */
+    public static final String MERGE_LOCATION = "merge";
 
-    private static final byte[] MERGE = MERGE_PLACE.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] ENCODED_MERGE_LOCATION =
+            MERGE_LOCATION.getBytes(StandardCharsets.UTF_8);
 
     private final LoadedType type;
     private final byte[] key;
@@ -63,9 +78,9 @@ public final class LoadedRow {
         this.value = value;
     }
 
-    /** {@link #MERGE_PLACE}, encoded. The caller must not modify it. */
-    public static byte[] mergePlace() {
-        return MERGE;
+    /** {@link #MERGE_LOCATION}, encoded. The caller must not modify it. */
+    public static byte[] mergeLocation() {
+        return ENCODED_MERGE_LOCATION;
     }
 
     public static byte[] key(Ref ref) {
@@ -81,87 +96,101 @@ public final class LoadedRow {
     /** The value of a row of a load. A row that has every property is stored as a complete row. */
     static byte[] value(TypedRow typed, TypeRowCodec type) {
         Map<Integer, @Nullable Object> given = typed.content().given();
-        byte[] place = Places.encode(typed.place());
+        byte[] location = SourceLocations.encode(typed.place());
         if (typed.op() == RowOperation.DELETE) {
-            return value(PRESENT | GOES, place, typed.ifVersion(), BranchOverlay.TOMBSTONE);
+            return value(
+                    MUST_BE_PRESENT | DELETION,
+                    location,
+                    typed.ifVersion(),
+                    BranchOverlay.TOMBSTONE);
         }
         if (typed.content().isRefused()) {
             return value(
-                    demand(typed.op()) | REFUSED, place, Optional.empty(), BranchOverlay.TOMBSTONE);
+                    precondition(typed.op()) | REFUSED,
+                    location,
+                    Optional.empty(),
+                    BranchOverlay.TOMBSTONE);
         }
         byte[] row = type.encode(TypedRow.over(Map.of(), given));
-        if (!isPart(typed.op(), given.size(), type.type())) {
-            return value(demand(typed.op()), place, typed.ifVersion(), row);
+        if (!isPartial(typed.op(), given.size(), type.type())) {
+            return value(precondition(typed.op()), location, typed.ifVersion(), row);
         }
         var part = new TupleWriter();
         part.element(Tuple.ofAll(List.copyOf(given.keySet())));
         part.encoded(row, 0, row.length);
-        return value(demand(typed.op()) | PART, place, typed.ifVersion(), part.bytes());
+        return value(precondition(typed.op()) | PARTIAL, location, typed.ifVersion(), part.bytes());
     }
 
     /**
      * The value of a row that is encoded already.
      *
-     * @param isPart whether the content begins with the numbers of its properties
+     * @param isPartial whether the content begins with the numbers of its properties
      * @param isComplete whether the content also has all that a new row gets for the other
      *     properties
      */
     static byte[] value(
-            RowOperation op, byte[] place, boolean isPart, boolean isComplete, byte[] content) {
+            RowOperation op,
+            byte[] location,
+            boolean isPartial,
+            boolean isComplete,
+            byte[] content) {
         return value(
-                demand(op) | (isPart ? PART : 0) | (isComplete ? COMPLETE : 0),
-                place,
+                precondition(op) | (isPartial ? PARTIAL : 0) | (isComplete ? COMPLETE : 0),
+                location,
                 Optional.empty(),
                 content);
     }
 
     /** Whether a row with this many properties keeps some values of the stored one. */
-    static boolean isPart(RowOperation op, int given, EntityType type) {
+    static boolean isPartial(RowOperation op, int given, EntityType type) {
         return (op == RowOperation.MERGE || op == RowOperation.UPDATE)
                 && given < type.properties().size();
     }
 
-    private static int demand(RowOperation op) {
+    private static int precondition(RowOperation op) {
         return switch (op) {
-            case INSERT -> ABSENT;
-            case UPDATE, DELETE -> PRESENT;
+            case INSERT -> MUST_BE_ABSENT;
+            case UPDATE, DELETE -> MUST_BE_PRESENT;
             case DEFAULT, UPSERT, MERGE -> 0;
         };
     }
 
     private static byte[] value(
-            int demand, byte[] text, Optional<CommitTimestamp> version, byte[] row) {
+            int flags, byte[] location, Optional<CommitTimestamp> version, byte[] row) {
+        assert location.length <= 0xffff : "a source location has " + location.length + " bytes";
         int versionBytes = version.isPresent() ? Long.BYTES : 0;
         var value =
-                ByteBuffer.allocate(HEAD + text.length + versionBytes + row.length)
-                        .put((byte) (version.isPresent() ? demand | VERSION : demand))
-                        .putShort((short) text.length)
-                        .put(text);
+                ByteBuffer.allocate(HEADER_BYTES + location.length + versionBytes + row.length)
+                        .put((byte) (version.isPresent() ? flags | HAS_VERSION : flags))
+                        .putShort((short) location.length)
+                        .put(location);
         version.ifPresent(commitTimestamp -> value.putLong(commitTimestamp.value()));
         return value.put(row).array();
     }
 
     /** The value for a stored row that a load deletes. */
-    static LoadedRow deleted(LoadedType type, byte[] key, byte[] place) {
-        return new LoadedRow(type, key, deletion(place));
+    static LoadedRow deleted(LoadedType type, byte[] key, byte[] location) {
+        return new LoadedRow(type, key, deletion(location));
     }
 
-    static byte[] deletion(byte[] place) {
-        return value(PRESENT | GOES, place, Optional.empty(), BranchOverlay.TOMBSTONE);
+    static byte[] deletion(byte[] location) {
+        return value(
+                MUST_BE_PRESENT | DELETION, location, Optional.empty(), BranchOverlay.TOMBSTONE);
     }
 
     /** The result of a merge for a row, in its stored form; empty if it is deleted. */
     public static byte[] value(Change.Kind kind, byte[] row) {
-        return ByteBuffer.allocate(HEAD + MERGE.length + row.length)
+        return ByteBuffer.allocate(HEADER_BYTES + ENCODED_MERGE_LOCATION.length + row.length)
                 .put(code(kind))
-                .putShort((short) MERGE.length)
-                .put(MERGE)
+                .putShort((short) ENCODED_MERGE_LOCATION.length)
+                .put(ENCODED_MERGE_LOCATION)
                 .put(row)
                 .array();
     }
 
     /** Decodes a row. The type must match its key. */
     public static LoadedRow read(LoadedType type, KeyedBytes sorted) {
+        assert type.has(sorted.key()) : "a row of another type is read as " + type.type().name();
         return new LoadedRow(type, sorted.key(), sorted.value());
     }
 
@@ -174,7 +203,7 @@ public final class LoadedRow {
         return kind(value);
     }
 
-    /** The new state of the row that has the unique value. */
+    /** The same for a value of {@link #value(Change.Kind, byte[])}. */
     public static Change.Kind kind(byte[] value) {
         return switch (value[0]) {
             case INSERTED -> Change.Kind.INSERTED;
@@ -193,17 +222,17 @@ public final class LoadedRow {
 
     /** For a load: whether the row must not exist. */
     boolean mustBeAbsent() {
-        return (value[0] & ABSENT) != 0;
+        return (value[0] & MUST_BE_ABSENT) != 0;
     }
 
     /** For a load: whether the row must exist. */
     boolean mustBePresent() {
-        return (value[0] & PRESENT) != 0;
+        return (value[0] & MUST_BE_PRESENT) != 0;
     }
 
     /** For a load: whether the row is deleted. */
-    boolean goes() {
-        return (value[0] & GOES) != 0;
+    boolean isDeletion() {
+        return (value[0] & DELETION) != 0;
     }
 
     /** For a load: whether the row has only its key, because a value is invalid. */
@@ -212,32 +241,35 @@ public final class LoadedRow {
     }
 
     /** For a load: whether the row has only some properties. */
-    boolean isPart() {
-        return (value[0] & PART) != 0;
+    boolean isPartial() {
+        return (value[0] & PARTIAL) != 0;
     }
 
-    /** For a part: whether {@link #row} is what a new row becomes. */
+    /** For a partial row: whether {@link #row} is what a new row becomes. */
     boolean isComplete() {
         return (value[0] & COMPLETE) != 0;
     }
 
     /** For a load: the same row with all its properties. */
     LoadedRow whole(byte[] row) {
-        return new LoadedRow(type, key, value(0, placeText(), Optional.empty(), row));
+        return new LoadedRow(type, key, value(0, encodedLocation(), Optional.empty(), row));
     }
 
     /** For a load: the commit that must have written the stored row. */
     Optional<CommitTimestamp> ifVersion() {
-        return (value[0] & VERSION) == 0
+        return (value[0] & HAS_VERSION) == 0
                 ? Optional.empty()
                 : Optional.of(
-                        new CommitTimestamp(ByteBuffer.wrap(value).getLong(HEAD + placeBytes())));
+                        new CommitTimestamp(
+                                ByteBuffer.wrap(value).getLong(HEADER_BYTES + locationLength())));
     }
 
-    /** For a part: its properties, with null for those that lose their value. */
+    /** For a partial row: its properties, with null for those that lose their value. */
     Map<Integer, @Nullable Object> given() {
         Tuple numbers =
-                Tuple.decode(Arrays.copyOfRange(value, content(), Tuple.end(value, content())))
+                Tuple.decode(
+                                Arrays.copyOfRange(
+                                        value, contentOffset(), Tuple.end(value, contentOffset())))
                         .tuple(0);
         Map<Integer, Object> held = type.rows().decode(row());
         var given = new LinkedHashMap<Integer, @Nullable Object>();
@@ -251,59 +283,61 @@ public final class LoadedRow {
     /** The stored form of the row. */
     public byte[] row() {
         return Arrays.copyOfRange(
-                value, isPart() ? Tuple.end(value, content()) : content(), value.length);
+                value,
+                isPartial() ? Tuple.end(value, contentOffset()) : contentOffset(),
+                value.length);
     }
 
-    private int content() {
-        return HEAD + placeBytes() + ((value[0] & VERSION) == 0 ? 0 : Long.BYTES);
+    private int contentOffset() {
+        return HEADER_BYTES + locationLength() + ((value[0] & HAS_VERSION) == 0 ? 0 : Long.BYTES);
     }
 
-    private int placeBytes() {
+    private int locationLength() {
         return (value[1] & 0xff) << 8 | (value[2] & 0xff);
     }
 
-    String place() {
-        return type.places().decode(value, HEAD, HEAD + placeBytes());
+    String location() {
+        return type.locations().decode(value, HEADER_BYTES, HEADER_BYTES + locationLength());
     }
 
     /** The encoded source location. */
-    byte[] placeText() {
-        return Arrays.copyOfRange(value, HEAD, HEAD + placeBytes());
+    byte[] encodedLocation() {
+        return Arrays.copyOfRange(value, HEADER_BYTES, HEADER_BYTES + locationLength());
     }
 
     /** The key in the store. */
     Key stored() {
-        return type.stored().with(key, begin(), key.length);
+        return type.stored().with(key, keyOffset(), key.length);
     }
 
-    /**
-     * The encoded key from {@link #begin} on: the key of a node, or source, target and own key of
-     * an edge.
-     */
+    /** The sort key. */
     public byte[] key() {
         return key;
     }
 
-    public int begin() {
-        return type.head().length;
+    /** The offset in {@link #key()} at which the bytes of the stored key begin. */
+    public int keyOffset() {
+        return type.sortPrefix().length;
     }
 
     /** The key within the type, encoded. */
     public byte[] ownKey() {
-        return Arrays.copyOfRange(key, begin(), key.length);
+        return Arrays.copyOfRange(key, keyOffset(), key.length);
     }
 
     /** The encoded key of the source node. */
     public byte[] from() {
-        return inner(begin());
+        return nodeKeyAt(key, keyOffset());
     }
 
-    private byte[] inner(int begin) {
-        return Arrays.copyOfRange(key, begin + 1, Tuple.end(key, begin) - 1);
+    /** The encoded key of the node that is nested at an offset of an edge's sort key. */
+    public static byte[] nodeKeyAt(byte[] edgeKey, int offset) {
+        return Arrays.copyOfRange(edgeKey, offset + 1, Tuple.end(edgeKey, offset) - 1);
     }
 
-    public boolean leavesWhere(LoadedRow other) {
-        int end = Tuple.end(key, begin());
+    /** Whether two edges have the same type and source. */
+    public boolean hasSourceOf(LoadedRow other) {
+        int end = Tuple.end(key, keyOffset());
         return end <= other.key.length && Arrays.equals(key, 0, end, other.key, 0, end);
     }
 
@@ -311,7 +345,7 @@ public final class LoadedRow {
      * The sort key of an edge by target: number of the type, target, source and own key, encoded.
      */
     public byte[] byTarget() {
-        int from = begin();
+        int from = keyOffset();
         int to = Tuple.end(key, from);
         int own = Tuple.end(key, to);
         byte[] number = type.number();
@@ -324,7 +358,7 @@ public final class LoadedRow {
     }
 
     public Ref ref() {
-        return Ref.of(type.type(), Tuple.decode(key, begin()));
+        return Ref.of(type.type(), Tuple.decode(key, keyOffset()));
     }
 
     /** The edge of a key from {@link #byTarget}. */
@@ -335,6 +369,6 @@ public final class LoadedRow {
 
     /** The stored version of this row. Calls for a type must follow the order of its rows. */
     public Optional<Entry> before() {
-        return type.lookup().get(key, begin(), key.length);
+        return type.lookup().get(key, keyOffset(), key.length);
     }
 }

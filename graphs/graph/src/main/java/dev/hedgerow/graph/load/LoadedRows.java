@@ -27,23 +27,35 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that a large load changes, in key order: the rows of the load, and stored rows that it
- * deletes. These are edges of deleted nodes and, in the mode {@code sync}, rows that the load
- * lacks.
+ * The rows that a large load changes, in key order, each with its stored version.
+ *
+ * <p>A load also changes rows that its input does not name. So this is a merge of three sorted
+ * streams:
+ *
+ * <ul>
+ *   <li>the input;
+ *   <li>the stored edges of the nodes that the load deletes ({@link #cascade});
+ *   <li>in the mode {@code sync}, the stored rows of each type that the input has. Those that the
+ *       input lacks are deleted.
+ * </ul>
+ *
+ * <p>Of equal keys the input wins. {@link #take} reports repeated keys and failed preconditions.
+ * The caller goes through the types in sort order, so all deleted nodes are known before the first
+ * edge is read.
  */
 final class LoadedRows implements AutoCloseable {
-    private final PeekingCursor loaded;
+    private final PeekingCursor input;
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final Optional<String> sync;
     private final Violations violations;
-    private final ExternalSorter edges;
-    private @Nullable PeekingCursor deleted;
+    private final ExternalSorter cascadeSorter;
+    private @Nullable PeekingCursor cascaded;
     private @Nullable LoadedType type;
     private Iterator<Entry> stored = Collections.emptyIterator();
-    private byte @Nullable [] lacking;
+    private byte @Nullable [] nextStoredKey;
     private final List<String> outdated = new ArrayList<>();
-    private boolean repeats;
+    private boolean hasRepeatedKeys;
 
     /**
      * @param sorted the rows of the load, in the form of {@link LoadedRow}
@@ -56,34 +68,35 @@ final class LoadedRows implements AutoCloseable {
             LoadRequest.Limits limits,
             Optional<String> sync,
             Violations violations) {
-        this.loaded = new PeekingCursor(sorted);
+        this.input = new PeekingCursor(sorted);
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
         this.sync = sync;
         this.violations = violations;
-        edges = new ExternalSorter(limits.folder(), limits.partBytes());
+        cascadeSorter = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
     /**
      * A row and its stored version.
      *
-     * @param orphan whether it is an edge of a deleted node
+     * @param hasDeletedEnd whether it is an edge of a deleted node
      */
-    record Found(LoadedRow row, Optional<Entry> before, boolean orphan) {}
+    record Match(LoadedRow row, Optional<Entry> before, boolean hasDeletedEnd) {}
 
     /** Deletes the edges of a deleted node. All nodes come before the first edge. */
-    void deleteEdges(LoadedRow node) {
-        byte[] place = node.placeText();
+    void cascade(LoadedRow node) {
+        assert cascaded == null : "a node is deleted after the first edge was read";
+        byte[] location = node.encodedLocation();
         var ref = (Ref.NodeRef) node.ref();
         for (EdgeType edge : rowMapper.schema().edges()) {
             if (edge.from().number() == ref.type()) {
                 for (Entry entry : branchOverlay.scan(s -> s.outgoing(edge.number(), ref.key()))) {
-                    edges.add(LoadedRow.key(GraphKeys.edge(entry.key())), place);
+                    cascadeSorter.add(LoadedRow.key(GraphKeys.edge(entry.key())), location);
                 }
             }
             if (edge.to().number() == ref.type()) {
                 for (Entry entry : branchOverlay.scan(s -> s.incoming(edge.number(), ref.key()))) {
-                    edges.add(LoadedRow.key(GraphKeys.incoming(entry.key())), place);
+                    cascadeSorter.add(LoadedRow.key(GraphKeys.incoming(entry.key())), location);
                 }
             }
         }
@@ -91,13 +104,14 @@ final class LoadedRows implements AutoCloseable {
 
     /** The next row of the type; null after the last. Types must be requested in order. */
     @Nullable LoadedRow peek(LoadedType requested) {
-        begin(requested);
-        KeyedBytes row = loaded.peek(requested.head());
-        KeyedBytes edge = deleted == null ? null : deleted.peek(requested.head());
+        enterType(requested);
+        KeyedBytes row = input.peek(requested.sortPrefix());
+        KeyedBytes edge = cascaded == null ? null : cascaded.peek(requested.sortPrefix());
         boolean edgeFirst = edge != null && isBefore(edge.key(), row);
         KeyedBytes first = edgeFirst ? edge : row;
-        if (lacking != null && isBefore(lacking, first)) {
-            return LoadedRow.deleted(requested, lacking, Places.encode(sync.orElseThrow()));
+        if (nextStoredKey != null && isBefore(nextStoredKey, first)) {
+            return LoadedRow.deleted(
+                    requested, nextStoredKey, SourceLocations.encode(sync.orElseThrow()));
         }
         if (first == null) {
             return null;
@@ -111,27 +125,27 @@ final class LoadedRows implements AutoCloseable {
         return other == null || Arrays.compareUnsigned(key, other.key()) < 0;
     }
 
-    private void begin(LoadedType requested) {
+    private void enterType(LoadedType requested) {
         if (type == requested) {
             return;
         }
         type = requested;
-        if (deleted == null && requested.type() instanceof EdgeType) {
-            deleted = new PeekingCursor(edges.sorted());
+        if (cascaded == null && requested.type() instanceof EdgeType) {
+            cascaded = new PeekingCursor(cascadeSorter.sorted());
         }
-        boolean compared = sync.isPresent() && loaded.peek(requested.head()) != null;
+        boolean isSynced = sync.isPresent() && input.peek(requested.sortPrefix()) != null;
         stored =
-                compared
+                isSynced
                         ? branchOverlay.scan(space -> space.rows(requested.type())).iterator()
                         : Collections.emptyIterator();
-        advance();
+        advanceStored();
     }
 
-    private void advance() {
-        lacking = null;
+    private void advanceStored() {
+        nextStoredKey = null;
         if (stored.hasNext()) {
             var key = stored.next().key();
-            lacking =
+            nextStoredKey =
                     LoadedRow.key(
                             type != null && type.type() instanceof NodeType
                                     ? GraphKeys.node(key)
@@ -140,19 +154,19 @@ final class LoadedRows implements AutoCloseable {
     }
 
     /** Takes the row that {@link #peek} returned. */
-    Found take(LoadedRow row) {
+    Match take(LoadedRow row) {
         byte[] key = row.key();
-        if (lacking != null && Arrays.equals(lacking, key)) {
-            advance();
+        if (nextStoredKey != null && Arrays.equals(nextStoredKey, key)) {
+            advanceStored();
         }
-        boolean orphan = false;
-        if (deleted != null && deleted.has(key)) {
-            deleted.skip();
-            orphan = true;
+        boolean hasDeletedEnd = false;
+        if (cascaded != null && cascaded.has(key)) {
+            cascaded.skip();
+            hasDeletedEnd = true;
         }
-        KeyedBytes next = loaded.peek();
+        KeyedBytes next = input.peek();
         if (next != null && Arrays.equals(next.key(), key)) {
-            takeLoaded(row);
+            takeInput(row);
         }
         Optional<Entry> before = row.before();
         Optional<CommitTimestamp> version = row.ifVersion();
@@ -161,11 +175,11 @@ final class LoadedRows implements AutoCloseable {
                 outdated.add(rowMapper.key(row.ref()).toString());
             }
         } else if (before.isPresent() && row.mustBeAbsent()) {
-            violations.add(RowApplier.existing(row.place(), rowMapper.key(row.ref())));
+            violations.add(RowApplier.existing(row.location(), rowMapper.key(row.ref())));
         } else if (before.isEmpty() && row.mustBePresent()) {
-            violations.add(RowApplier.absent(row.place(), rowMapper.key(row.ref())));
+            violations.add(RowApplier.absent(row.location(), rowMapper.key(row.ref())));
         }
-        return new Found(row, before, orphan);
+        return new Match(row, before, hasDeletedEnd);
     }
 
     /**
@@ -173,18 +187,23 @@ final class LoadedRows implements AutoCloseable {
      * repeated, which is an error itself.
      */
     List<String> outdated() {
-        return repeats ? List.of() : outdated;
+        return hasRepeatedKeys ? List.of() : outdated;
     }
 
-    private void takeLoaded(LoadedRow row) {
-        loaded.next();
-        KeyedBytes next = loaded.peek();
+    /** Whether every row of the input was taken. */
+    boolean isExhausted() {
+        return input.peek() == null;
+    }
+
+    private void takeInput(LoadedRow row) {
+        input.next();
+        KeyedBytes next = input.peek();
         while (next != null && Arrays.equals(next.key(), row.key())) {
-            String place = LoadedRow.read(row.type(), next).place();
-            violations.add(repeated(place, row.place(), rowMapper.key(row.ref()), name(row)));
-            repeats = true;
-            loaded.next();
-            next = loaded.peek();
+            String location = LoadedRow.read(row.type(), next).location();
+            violations.add(repeated(location, row.location(), rowMapper.key(row.ref()), name(row)));
+            hasRepeatedKeys = true;
+            input.next();
+            next = input.peek();
         }
     }
 
@@ -192,7 +211,8 @@ final class LoadedRows implements AutoCloseable {
     private String name(LoadedRow row) {
         TypeRowCodec codec = row.type().rows();
         return Optional.of(row)
-                .filter(_ -> codec.isOpen() && !row.goes() && !row.isRefused() && !row.isPart())
+                .filter(_ ->
+                        codec.isOpen() && !row.isDeletion() && !row.isRefused() && !row.isPartial())
                 .map(_ -> OpenRow.of(codec.decode(row.row())))
                 .filter(open -> !open.identity().isEmpty())
                 .map(OpenRow::caption)
@@ -200,9 +220,9 @@ final class LoadedRows implements AutoCloseable {
     }
 
     /** Reports two rows of a load for the same node or edge. */
-    private static Violation repeated(String place, String first, EntityKey key, String name) {
+    private static Violation repeated(String location, String first, EntityKey key, String name) {
         return new Violation(
-                place,
+                location,
                 "%s is already in %s".formatted(name, first),
                 key instanceof EntityKey.EdgeKey
                         ? "keep one of the rows; @key or @multi in the schema allows parallel edges"
@@ -211,6 +231,6 @@ final class LoadedRows implements AutoCloseable {
 
     @Override
     public void close() {
-        edges.close();
+        cascadeSorter.close();
     }
 }

@@ -19,18 +19,18 @@ public final class LoadedType {
     static final int EDGE = 1;
 
     private final TypeRowCodec rows;
-    private final byte[] head;
+    private final byte[] sortPrefix;
     private final byte[] number;
     private final Key stored;
-    private final Places places;
+    private final SourceLocations locations;
     private final SortedLookup lookup;
     private Counts.OfType counts = Counts.OfType.NONE;
 
-    LoadedType(BranchOverlay branchOverlay, TypeRowCodec rows, Places places) {
-        this.places = places;
+    LoadedType(BranchOverlay branchOverlay, TypeRowCodec rows, SourceLocations locations) {
+        this.locations = locations;
         this.rows = rows;
         EntityType type = rows.type();
-        head = head(type);
+        sortPrefix = sortPrefix(type);
         number = Tuple.of(type.number()).encode();
         stored = branchOverlay.space().rowPrefix(type);
         lookup = new SortedLookup(branchOverlay, space -> space.rowPrefix(type));
@@ -45,8 +45,8 @@ public final class LoadedType {
     }
 
     /** The prefix of the sorted keys of its rows. */
-    public byte[] head() {
-        return head;
+    public byte[] sortPrefix() {
+        return sortPrefix;
     }
 
     /** The encoded number of the type. */
@@ -60,7 +60,7 @@ public final class LoadedType {
     }
 
     public boolean has(byte[] sortedKey) {
-        return PeekingCursor.begins(sortedKey, head);
+        return PeekingCursor.begins(sortedKey, sortPrefix);
     }
 
     void count(Change.Kind kind) {
@@ -72,7 +72,7 @@ public final class LoadedType {
     }
 
     /** The prefix of the keys of the type's rows. */
-    static byte[] head(EntityType type) {
+    static byte[] sortPrefix(EntityType type) {
         int kind =
                 switch (type) {
                     case NodeType _ -> NODE;
@@ -81,8 +81,8 @@ public final class LoadedType {
         return Tuple.of(kind, type.number()).encode();
     }
 
-    Places places() {
-        return places;
+    SourceLocations locations() {
+        return locations;
     }
 
     SortedLookup lookup() {

@@ -16,23 +16,25 @@ import java.util.stream.Stream;
 /** The types of a schema in the order in which a load writes them: nodes first. */
 public record LoadedTypes(List<LoadedType> nodes, List<LoadedType> edges) {
     public static LoadedTypes of(BranchOverlay branchOverlay, RowMapper rowMapper) {
-        return of(branchOverlay, rowMapper, new Places());
+        return of(branchOverlay, rowMapper, new SourceLocations());
     }
 
-    static LoadedTypes of(BranchOverlay branchOverlay, RowMapper rowMapper, Places places) {
+    static LoadedTypes of(
+            BranchOverlay branchOverlay, RowMapper rowMapper, SourceLocations locations) {
         return new LoadedTypes(
-                inOrder(branchOverlay, rowMapper, rowMapper.schema().storedNodes(), places),
-                inOrder(branchOverlay, rowMapper, rowMapper.schema().edges(), places));
+                inOrder(branchOverlay, rowMapper, rowMapper.schema().storedNodes(), locations),
+                inOrder(branchOverlay, rowMapper, rowMapper.schema().edges(), locations));
     }
 
     private static List<LoadedType> inOrder(
             BranchOverlay branchOverlay,
             RowMapper rowMapper,
             Iterable<? extends EntityType> types,
-            Places places) {
+            SourceLocations locations) {
         var byNumber = new TreeMap<Integer, LoadedType>();
         for (EntityType type : types) {
-            byNumber.put(type.number(), new LoadedType(branchOverlay, rowMapper.of(type), places));
+            byNumber.put(
+                    type.number(), new LoadedType(branchOverlay, rowMapper.of(type), locations));
         }
         return List.copyOf(byNumber.values());
     }

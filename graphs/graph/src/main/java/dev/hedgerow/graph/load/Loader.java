@@ -56,25 +56,31 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the rows of files into a branch as one commit. A small load is an ordinary transaction. A
- * large one is sorted on disk while it is read, checked in key order ({@link LoadWriter}), written
- * with a bulk load and published by one small transaction. So a crash leaves either all rows or
- * none. Writers of the branch are refused from the end of reading to the end of the load; readers
- * continue.
+ * Loads rows into a branch as one commit, and chooses the path for that. The {@linkplain
+ * dev.hedgerow.graph.load package} describes the protocol.
  *
- * <p>A load with an invalid row, small or large, goes through the same checks in key order without
- * writing, so that one answer has all its problems.
+ * <p>The size of a load is unknown until its sources end, and they can be read only once. So {@link
+ * Input} buffers rows as a transaction needs them, and moves them to an external sort when they
+ * exceed {@code transactionBytes}. Then {@link #write} takes one of four paths:
  *
- * <p>The {@linkplain TableLoad tables of an open graph} become rows by a join with one state of the
- * branch. A small load commits them if that is still the head, and else takes the lock of a large
- * one.
+ * <ul>
+ *   <li>{@link #commitSmall}: an ordinary transaction.
+ *   <li>{@link #commitSmallTables}: the tables of an open graph are joined with the head, and a
+ *       transaction commits the result if that is still the head.
+ *   <li>{@link #commitLarge}: a bulk load under a lock, published by a small transaction.
+ *   <li>{@link #dryRun}: the checks of a large load without lock and writes, for a preview, and for
+ *       a load with an invalid row, so that one answer has all its problems.
+ * </ul>
+ *
+ * <p>The changes of a Cypher statement take the same paths, with a read set that the commit
+ * validates.
  */
 public final class Loader {
     /** The maximum number of listed invalid lines. */
     static final int VIOLATIONS_MAX = 1_000;
 
     /** Sources can be read only once, so this many rows are kept for a second attempt. */
-    private static final int KEPT_ROWS = 20_000;
+    private static final int RETRY_ROWS_MAX = 20_000;
 
     /** The memory of such a row, beside its properties. */
     private static final int SNAPSHOT_ROW_BYTES = 400;
@@ -98,19 +104,19 @@ public final class Loader {
     }
 
     /** A small load can start again with its rows after a schema change. */
-    private WriteOutcome load(LoadRequest request, boolean mayRepeat) {
+    private WriteOutcome load(LoadRequest request, boolean mayRetry) {
         List<Row> rows;
         try (var input = input(request, request.mode() == LoadRequest.Mode.SYNC)) {
             try {
                 return write(input);
             } catch (Committer.SchemaChanged moved) {
-                if (!mayRepeat
-                        || input.large
-                        || input.count > KEPT_ROWS
+                if (!mayRetry
+                        || input.isLarge
+                        || input.rowCount > RETRY_ROWS_MAX
                         || input.tables.isPresent()) {
                     throw schemaChanged();
                 }
-                rows = input.kept;
+                rows = input.rowsForRetry;
             }
         } catch (WriteRejected rejected) {
             return rejected.outcome();
@@ -142,20 +148,21 @@ public final class Loader {
     }
 
     private WriteOutcome write(Input input) {
-        Violations violations = input.typing.violations();
+        Violations violations = input.validator.violations();
         if (!violations.isEmpty()) {
-            return input.statement.isPresent() ? violations.rejected() : trial(input);
+            return input.statement.isPresent() ? violations.rejected() : dryRun(input);
         }
-        if (input.tables.isEmpty()) {
-            return input.large ? commitLarge(input) : commit(input);
+        if (input.tables.isEmpty() && !input.isLarge) {
+            return commitSmall(input);
         }
         WriteOutcome outcome =
-                (input.large ? Optional.<WriteOutcome>empty() : commitTables(input))
+                (input.isLarge ? Optional.<WriteOutcome>empty() : commitSmallTables(input))
                         .orElseGet(() -> commitLarge(input));
-        // The rows of a repeated insert exist already.
+        // These paths check the rows before a transaction sees the idempotency key, and a
+        // repetition finds its own rows: an insert exists already, and an ifVersion is outdated.
         return input.request
                 .idempotencyKey()
-                .filter(_ -> outcome instanceof WriteOutcome.Rejected)
+                .filter(_ -> input.statement.isEmpty() && !(outcome instanceof Committed))
                 .<WriteOutcome>flatMap(key -> replay(key, input.digest()))
                 .orElse(outcome);
     }
@@ -163,13 +170,13 @@ public final class Loader {
     /**
      * Empty if the changes are too large for a transaction, or if other commits keep coming first.
      */
-    private Optional<WriteOutcome> commitTables(Input input) {
+    private Optional<WriteOutcome> commitSmallTables(Input input) {
         for (int attempt = 0; attempt < TABLE_ATTEMPTS; attempt++) {
             var changes =
                     new RowValidator(input.rowMapper, input.ids, Optional.empty(), VIOLATIONS_MAX);
             long bytesMax = graphContext.loads().transactionBytes();
-            WriteOutcome tried =
-                    trial(
+            WriteOutcome checked =
+                    dryRun(
                             input,
                             (ref, _, _, change) -> {
                                 // The transaction retires the ids itself.
@@ -178,8 +185,8 @@ public final class Loader {
                                     changes.add(change.get());
                                 }
                             });
-            if (!(tried instanceof Committed(CommitTimestamp head, Counts counts, _))) {
-                return Optional.of(tried);
+            if (!(checked instanceof Committed(CommitTimestamp head, Counts counts, _))) {
+                return Optional.of(checked);
             }
             if (changes.bytes() > bytesMax) {
                 break;
@@ -241,21 +248,21 @@ public final class Loader {
     public LoadRequest.Preview preview(LoadRequest request) {
         try (var input = input(request, true)) {
             var page = new ChangePage(MergePreview.Page.FIRST);
-            Committed tried = trial(input, page::add).orThrow();
-            return new LoadRequest.Preview(tried.commit(), tried.counts(), page.changes());
+            Committed checked = dryRun(input, page::add).orThrow();
+            return new LoadRequest.Preview(checked.commit(), checked.counts(), page.changes());
         } catch (Committer.SchemaChanged moved) {
             throw schemaChanged();
         }
     }
 
-    private WriteOutcome trial(Input input) {
-        return trial(input, (_, _, _, _) -> {});
+    private WriteOutcome dryRun(Input input) {
+        return dryRun(input, (_, _, _, _) -> {});
     }
 
     /** Checks all rows, and writes nothing. A valid load gets the head as its commit. */
-    private WriteOutcome trial(Input input, ChangePage.Sink page) {
-        input.typing.take(input::sort);
-        Violations violations = input.typing.violations();
+    private WriteOutcome dryRun(Input input, ChangePage.Sink page) {
+        input.validator.take(input::sort);
+        Violations violations = input.validator.violations();
         boolean isInvalid = !violations.isEmpty();
         try (var open =
                         BranchSnapshot.open(
@@ -266,11 +273,11 @@ public final class Loader {
                                 open,
                                 input,
                                 violations)) {
-            check(open.branch(), open.branch(), input);
+            requireSameBranchAndSchema(open.branch(), open.branch(), input);
             writer.write(input.sorted(open.layers(), violations));
             return isInvalid
                     ? violations.rejected()
-                    : refusal(writer, open.layers(), violations)
+                    : rejection(writer, open.layers(), violations)
                             .orElseGet(() ->
                                     new Committed(
                                             open.layers().head(), input.counts(writer), false));
@@ -278,12 +285,12 @@ public final class Loader {
     }
 
     /** Reads all rows. */
-    private Input input(LoadRequest request, boolean large) {
+    private Input input(LoadRequest request, boolean isLarge) {
         int version;
         try (var now = graphContext.store().snapshot()) {
             version = BranchRecord.read(now, graphContext.id(), request.branch()).schemaVersion();
         }
-        var input = new Input(request, Optional.empty(), graphContext.rows(version), large);
+        var input = new Input(request, Optional.empty(), graphContext.rows(version), isLarge);
         try {
             input.read();
             return input;
@@ -293,25 +300,28 @@ public final class Loader {
         }
     }
 
-    /** The sources, and the state of the load. */
+    /**
+     * The rows of a load: in the validator while they fit into a transaction, and in the sorter
+     * from then on. The tables of an open graph are always in their {@link TableLoad}.
+     */
     private final class Input implements AutoCloseable {
         private final LoadRequest request;
         private final Optional<Statement> statement;
         private final RowMapper rowMapper;
-        private final RowValidator typing;
+        private final RowValidator validator;
         private final RowIdentities identities;
         private final ExternalSorter sorter;
         private final Optional<TableLoad> tables;
         private final MessageDigest digest = IdempotencyRecord.newDigest();
 
-        private final List<Row> kept = new ArrayList<>();
-        private final Places places = new Places();
+        private final List<Row> rowsForRetry = new ArrayList<>();
+        private final SourceLocations locations = new SourceLocations();
         private final Ids ids = new Ids(graphContext.environment());
 
         /** Batches that wait until it is known whether the load is large. */
-        private final List<RowBatch> held = new ArrayList<>();
+        private final List<RowBatch> pendingBatches = new ArrayList<>();
 
-        private long heldBytes;
+        private long pendingBytes;
 
         /** Of the last join of the tables. */
         private Optional<JoinedRows> joined = Optional.empty();
@@ -319,21 +329,22 @@ public final class Loader {
         private byte @Nullable [] digested;
         private long edges;
         private OptionalLong epoch = OptionalLong.empty();
-        private long count;
-        private long reported;
-        private boolean large;
+        private long rowCount;
+        private long reportedBytes;
+        private boolean isLarge;
 
         Input(
                 LoadRequest request,
                 Optional<Statement> statement,
                 RowMapper rowMapper,
-                boolean large) {
+                boolean isLarge) {
             this.statement = statement;
             this.request = request;
             this.rowMapper = rowMapper;
-            this.large = large;
+            this.isLarge = isLarge;
             identities = new RowIdentities(graphContext, request.branch(), rowMapper);
-            typing = new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
+            validator =
+                    new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
             sorter =
                     new ExternalSorter(
                             graphContext.loads().folder(), graphContext.loads().partBytes());
@@ -348,18 +359,19 @@ public final class Loader {
                                             each,
                                             rowMapper,
                                             graphContext.loads(),
-                                            typing.violations()));
+                                            validator.violations()));
         }
 
         void read() {
             request.sources().forEach(this::read);
-            addHeld();
-            tables.ifPresent(each -> each.finish(request.mode(), !large));
+            addPendingBatches();
+            tables.ifPresent(each -> each.finish(request.mode(), !isLarge));
             progress();
         }
 
         /** The rows in the form of {@link LoadedRow}. */
         Iterator<KeyedBytes> sorted(BranchOverlay branch, Violations violations) {
+            assert pendingBatches.isEmpty() : "a batch has not reached the sorter";
             joined.ifPresent(JoinedRows::close);
             joined =
                     tables.map(each ->
@@ -369,7 +381,7 @@ public final class Loader {
                                     rowMapper,
                                     branch,
                                     request.mode(),
-                                    places,
+                                    locations,
                                     violations));
             if (joined.isEmpty()) {
                 return sorter.sorted();
@@ -418,9 +430,9 @@ public final class Loader {
             }
             // All rows of a table have one type. In another file, a bad row can be any node.
             if (hasBadRow && last != null) {
-                rowMapper.schema().node(last.type()).ifPresent(typing.unread()::add);
+                rowMapper.schema().node(last.type()).ifPresent(validator.unread()::add);
             } else if (hasBadRow) {
-                typing.unread().addAnyNode();
+                validator.unread().addAnyNode();
             }
         }
 
@@ -428,10 +440,10 @@ public final class Loader {
             if (request.idempotencyKey().isPresent()) {
                 IdempotencyRecord.update(digest, row);
             }
-            addHeld();
+            addPendingBatches();
             add(row);
             edges += row instanceof Row.EdgeRow ? 1 : 0;
-            if (++count % PROGRESS_ROWS == 0 || bytesRead() - reported > PROGRESS_BYTES) {
+            if (++rowCount % PROGRESS_ROWS == 0 || bytesRead() - reportedBytes > PROGRESS_BYTES) {
                 progress();
             }
         }
@@ -440,12 +452,12 @@ public final class Loader {
             if (request.idempotencyKey().isPresent()) {
                 IdempotencyRecord.update(digest, row);
             }
-            heldBytes +=
+            pendingBytes +=
                     SNAPSHOT_ROW_BYTES
-                            + tables.orElseThrow().add(row, places.number(row.place().file()));
-            large = large || heldBytes > graphContext.loads().transactionBytes();
+                            + tables.orElseThrow().add(row, locations.number(row.place().file()));
+            isLarge = isLarge || pendingBytes > graphContext.loads().transactionBytes();
             edges += row instanceof Row.EdgeRow ? 1 : 0;
-            if (++count % PROGRESS_ROWS == 0 || bytesRead() - reported > PROGRESS_BYTES) {
+            if (++rowCount % PROGRESS_ROWS == 0 || bytesRead() - reportedBytes > PROGRESS_BYTES) {
                 progress();
             }
         }
@@ -454,42 +466,46 @@ public final class Loader {
             if (request.idempotencyKey().isPresent()) {
                 IdempotencyRecord.update(digest, batch.fingerprint());
             }
-            count += batch.size();
+            rowCount += batch.size();
             edges += batch.isOfEdges() ? batch.size() : 0;
             progress();
             tables.ifPresentOrElse(
-                    each -> each.add(batch, places.number(batch.file())), () -> held.add(batch));
-            heldBytes += RowValidator.bytes(batch);
-            large = large || typing.bytes() + heldBytes > graphContext.loads().transactionBytes();
-            if (large) {
-                addHeld();
+                    each -> each.add(batch, locations.number(batch.file())),
+                    () -> pendingBatches.add(batch));
+            pendingBytes += RowValidator.bytes(batch);
+            isLarge =
+                    isLarge
+                            || validator.bytes() + pendingBytes
+                                    > graphContext.loads().transactionBytes();
+            if (isLarge) {
+                addPendingBatches();
             }
         }
 
         /** A transaction needs the rows as objects, and a bulk load does not. */
-        private void addHeld() {
-            for (RowBatch batch : held) {
+        private void addPendingBatches() {
+            for (RowBatch batch : pendingBatches) {
                 sortIfLarge();
                 BatchEncoder encoder =
-                        large
+                        isLarge
                                 ? BatchEncoder.of(batch, rowMapper, request.mode(), ids)
                                         .orElse(null)
                                 : null;
-                int file = places.number(batch.file());
+                int file = locations.number(batch.file());
                 for (int row = 0; row < batch.size(); row++) {
                     if (encoder == null || !encoder.add(row, file, sorter)) {
                         add(batch.row(row));
                     }
                 }
             }
-            held.clear();
-            heldBytes = 0;
+            pendingBatches.clear();
+            pendingBytes = 0;
         }
 
         private void add(Row row) {
-            typing.add(identities.identified(row));
-            if (!large && kept.size() < KEPT_ROWS) {
-                kept.add(row);
+            validator.add(identities.identified(row));
+            if (!isLarge && rowsForRetry.size() < RETRY_ROWS_MAX) {
+                rowsForRetry.add(row);
             }
             sortIfLarge();
         }
@@ -498,27 +514,27 @@ public final class Loader {
         private void written(long steps) {
             request.progress()
                     .written(
-                            (long) (count * Math.min(1, steps / (count + edges + 1.0))),
-                            count,
-                            reported);
+                            (long) (rowCount * Math.min(1, steps / (rowCount + edges + 1.0))),
+                            rowCount,
+                            reportedBytes);
         }
 
         void add(Change change) {
-            typing.add(change);
+            validator.add(change);
             sortIfLarge();
         }
 
         private void sortIfLarge() {
-            large = large || typing.bytes() > graphContext.loads().transactionBytes();
-            if (large) {
-                kept.clear();
-                typing.take(this::sort);
+            isLarge = isLarge || validator.bytes() > graphContext.loads().transactionBytes();
+            if (isLarge) {
+                rowsForRetry.clear();
+                validator.take(this::sort);
             }
         }
 
         void progress() {
-            reported = bytesRead();
-            request.progress().at(count, reported);
+            reportedBytes = bytesRead();
+            request.progress().at(rowCount, reportedBytes);
         }
 
         private long bytesRead() {
@@ -570,19 +586,20 @@ public final class Loader {
         }
     }
 
-    private WriteOutcome commit(Input input) {
-        TypedRows typed = input.typing.rows();
+    private WriteOutcome commitSmall(Input input) {
+        assert !input.isLarge : "a transaction would commit only the rows that are not yet sorted";
+        TypedRows typed = input.validator.rows();
         var refs = new HashSet<Ref>();
         // A statement has one change for each entity.
         if (input.statement.isEmpty()
                 && !typed.list().stream().map(TypedRow::ref).allMatch(refs::add)) {
-            return trial(input);
+            return dryRun(input);
         }
         WriteOutcome outcome = committer.commit(input.commit(), deletionsFirst(typed));
         // A transaction leaves out a node that lacks a property, and then rejects its edges too.
         return outcome instanceof WriteOutcome.Rejected
                         && input.statement.isEmpty()
-                        && trial(input) instanceof WriteOutcome.Rejected all
+                        && dryRun(input) instanceof WriteOutcome.Rejected all
                 ? all
                 : outcome;
     }
@@ -609,15 +626,15 @@ public final class Loader {
                 graphContext.rows(open.branch()),
                 graphContext.loads(),
                 new LoadWriter.Input(
-                        input.places,
+                        input.locations,
                         input.sync(),
-                        input.typing.unread(),
+                        input.validator.unread(),
                         input::written,
                         input::deleted),
                 violations);
     }
 
-    private static Optional<WriteOutcome> refusal(
+    private static Optional<WriteOutcome> rejection(
             LoadWriter writer, BranchOverlay branchOverlay, Violations violations) {
         if (!writer.outdated().isEmpty()) {
             return Optional.of(new WriteOutcome.Conflict(branchOverlay.head(), writer.outdated()));
@@ -625,6 +642,9 @@ public final class Loader {
         return violations.isEmpty() ? Optional.empty() : Optional.of(violations.rejected());
     }
 
+    /**
+     * The order of the resources matters: what is read after the lock stays true until the commit.
+     */
     private WriteOutcome commitLarge(Input input) {
         BranchRecord branch;
         try (var now = graphContext.store().snapshot()) {
@@ -636,11 +656,13 @@ public final class Loader {
                 var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch.name()));
                 var writer =
                         writer(BulkLoadSink.of(load, open.layers()), open, input, violations)) {
-            check(open.branch(), branch, input);
+            assert !load.begun().isAfter(open.now().stamp())
+                    : "the branch was read before it was locked";
+            requireSameBranchAndSchema(open.branch(), branch, input);
             writer.write(input.sorted(open.layers(), violations));
-            Optional<WriteOutcome> refusal = refusal(writer, open.layers(), violations);
-            if (refusal.isPresent()) {
-                return outdated(branch, input).orElse(refusal.get());
+            Optional<WriteOutcome> rejection = rejection(writer, open.layers(), violations);
+            if (rejection.isPresent()) {
+                return readConflict(branch, input).orElse(rejection.get());
             }
             load.finish();
             return publish(load, writer, branch, input);
@@ -651,7 +673,7 @@ public final class Loader {
      * The conflict of a statement with later commits. Rows that it computed from old data can break
      * a rule only because of them, so it has to run again.
      */
-    private Optional<WriteOutcome> outdated(BranchRecord branch, Input input) {
+    private Optional<WriteOutcome> readConflict(BranchRecord branch, Input input) {
         if (input.statement.isEmpty()) {
             return Optional.empty();
         }
@@ -668,7 +690,8 @@ public final class Loader {
         }
     }
 
-    private static void check(BranchRecord now, BranchRecord branch, Input input) {
+    private static void requireSameBranchAndSchema(
+            BranchRecord now, BranchRecord branch, Input input) {
         if (now.number() != branch.number()) {
             throw HedgerowException.of(
                     Failure.BRANCH_NOT_FOUND,
@@ -715,12 +738,15 @@ public final class Loader {
     private Optional<CommitTimestamp> publish(
             Transaction tx, BulkLoad load, LoadWriter writer, BranchRecord branch, Input input) {
         BranchRecord now = BranchRecord.read(tx, graphContext.id(), branch.name());
-        check(now, branch, input);
+        requireSameBranchAndSchema(now, branch, input);
         input.statement.ifPresent(statement ->
                 ReadCheck.check(tx, graphContext, now, input.rowMapper, statement.reads()));
         if (writer.counts().total() == 0) {
             return Optional.of(BranchOverlay.snapshot(graphContext, now, tx).head());
         }
+        assert writer.outdated().isEmpty() : "a load with a failed ifVersion is published";
+        assert load.rows() >= writer.counts().total()
+                : "the load counts more changes than it has written";
         tx.publish(load);
         writer.deltas().forEach(tx::add);
         var head =

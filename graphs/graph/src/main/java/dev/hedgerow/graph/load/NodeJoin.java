@@ -28,9 +28,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the rows of nodes, and the ends of relationships, with the stored nodes that have their
- * keys. Two tables can find one node by two of its labels, so changes are sorted again by id before
- * they are applied.
+ * Finds the nodes that the tables of a load into an open graph name by a key property.
+ *
+ * <p>The store has nodes by id, so this is a sort-merge join on label and key:
+ *
+ * <ol>
+ *   <li>{@link #findStored} sorts the stored nodes of the load's labels by key. It probes a unique
+ *       index if the load has few keys, and scans otherwise.
+ *   <li>{@link #joinByKey} merges them with the sorted {@linkplain Mention mentions}. Of one key,
+ *       rows sort before the ends of relationships, so an end also finds a node that the load
+ *       inserts. A row without a match is inserted at once. Each end goes to {@link
+ *       RelationshipJoin} with its node's id.
+ *   <li>{@link #joinById} does that for a snapshot, whose nodes can be found by several labels, and
+ *       whose relationships name them by ids of its own.
+ *   <li>{@link #applyEdits} changes each stored node once. Two tables can find one node by two of
+ *       its labels, so the {@linkplain Edit edits} are sorted again, by id.
+ * </ol>
  */
 final class NodeJoin {
     /** Of the stored nodes with one key, so many tell that it is ambiguous. */
@@ -40,16 +53,37 @@ final class NodeJoin {
     private final ExternalSorter ends;
     private final List<Label> labels;
     private final ExternalSorter stored;
-    private final ExternalSorter changes;
+    private final ExternalSorter edits;
 
     /** For a snapshot, the stored nodes that its keys have found, by its own ids. */
     private final ExternalSorter matches;
 
-    /** A node with the present key. */
+    /**
+     * What one table does to a stored node.
+     *
+     * @param row null if a sync has no row for the node, which then loses the label
+     */
+    private record Edit(String label, @Nullable Mention row) {
+        void addTo(ExternalSorter edits, UUID node) {
+            edits.add(
+                    Tuple.of(node).encode(),
+                    Tuple.of(label, row == null ? null : row.encode()).encode());
+        }
+
+        static Edit of(KeyedBytes record) {
+            Tuple parts = Tuple.decode(record.value());
+            return new Edit(
+                    parts.string(0), parts.isNull(1) ? null : Mention.decode(parts.bytes(1)));
+        }
+    }
+
+    /** A stored or inserted node with the key that the join is at. */
     private static final class Candidate {
         private final UUID id;
         private final KeyValue key;
         private final boolean isNew;
+
+        /** The first row of the load that has matched it. */
         private @Nullable Mention row;
 
         Candidate(UUID id, KeyValue key, boolean isNew) {
@@ -67,19 +101,21 @@ final class NodeJoin {
         this.ends = ends;
         labels = out.tables.labels();
         stored = out.newSorter();
-        changes = out.newSorter();
+        edits = out.newSorter();
         matches = out.newSorter();
     }
 
     void run() {
-        try (changes;
+        try (edits;
                 matches) {
             try (stored) {
                 findStored();
-                join(new PeekingCursor(out.tables.mentions()), new PeekingCursor(stored.sorted()));
+                joinByKey(
+                        new PeekingCursor(out.tables.mentions()),
+                        new PeekingCursor(stored.sorted()));
             }
             joinById(out.tables.mentionsById(), new PeekingCursor(matches.sorted()));
-            apply(new PeekingCursor(changes.sorted()));
+            applyEdits(new PeekingCursor(edits.sorted()));
         }
     }
 
@@ -154,7 +190,7 @@ final class NodeJoin {
         return labels.get(ByteBuffer.wrap(key).getShort());
     }
 
-    private void join(PeekingCursor mentions, PeekingCursor nodes) {
+    private void joinByKey(PeekingCursor mentions, PeekingCursor nodes) {
         for (KeyedBytes first = mentions.peek(); first != null; first = mentions.peek()) {
             byte[] prefix = Arrays.copyOf(first.key(), first.key().length - 1);
             Label label = labelOf(prefix);
@@ -165,13 +201,13 @@ final class NodeJoin {
                 if (Arrays.equals(node.key(), prefix) && candidates.size() < CANDIDATES_MAX) {
                     candidates.add(candidate(node));
                 } else {
-                    lacks(node);
+                    removeLabelIfSynced(node);
                 }
                 nodes.next();
             }
             for (KeyedBytes next = first; next != null; next = mentions.peek(prefix)) {
                 Mention mention = Mention.decode(next.value());
-                if (mention.end() < 0) {
+                if (mention.isNode()) {
                     joinRow(label, mention, candidates);
                 } else {
                     joinEnd(label, mention, candidates);
@@ -180,10 +216,10 @@ final class NodeJoin {
             }
             candidates.stream()
                     .filter(each -> each.row == null)
-                    .forEach(each -> lacks(label, each.id));
+                    .forEach(each -> removeLabelIfSynced(label, each.id));
         }
         for (KeyedBytes node = nodes.peek(); node != null; node = nodes.peek()) {
-            lacks(node);
+            removeLabelIfSynced(node);
             nodes.next();
         }
     }
@@ -196,16 +232,15 @@ final class NodeJoin {
                 false);
     }
 
-    private void lacks(KeyedBytes node) {
+    private void removeLabelIfSynced(KeyedBytes node) {
         if (out.mode == LoadRequest.Mode.SYNC) {
-            lacks(labelOf(node.key()), candidate(node).id);
+            removeLabelIfSynced(labelOf(node.key()), candidate(node).id);
         }
     }
 
-    /** A change without a row takes the label away. */
-    private void lacks(Label label, UUID id) {
+    private void removeLabelIfSynced(Label label, UUID id) {
         if (isSynced(label)) {
-            changes.add(Tuple.of(id).encode(), Tuple.of(label.name(), null).encode());
+            new Edit(label.name(), null).addTo(edits, id);
         }
     }
 
@@ -219,7 +254,7 @@ final class NodeJoin {
         }
         if (found.size() > 1) {
             out.refuse(
-                    mention.place(),
+                    mention.location(),
                     "several nodes are %s".formatted(named(label, mention)),
                     "delete one of them, or choose a key that is unique");
         }
@@ -249,7 +284,7 @@ final class NodeJoin {
                             List.of(),
                             label.key().map(List::of).orElse(null),
                             _ -> false,
-                            row.place());
+                            row.location());
             label.key()
                     .ifPresent(key -> {
                         candidates.add(
@@ -269,18 +304,19 @@ final class NodeJoin {
         Candidate node = found.getFirst();
         if (node.row != null) {
             out.refuse(
-                    row.place(),
-                    "%s is already in %s".formatted(named(label, row), out.text(node.row.place())),
+                    row.location(),
+                    "%s is already in %s"
+                            .formatted(named(label, row), out.text(node.row.location())),
                     "keep one of the rows");
         } else if (out.mode == LoadRequest.Mode.INSERT) {
             out.refuse(
-                    row.place(),
+                    row.location(),
                     named(label, row) + " exists already",
                     "use the mode merge or replace");
         } else if (shape.isWhole()) {
             matches.add(row.cells(), Tuple.of(node.id).encode());
         } else {
-            changes.add(Tuple.of(node.id).encode(), Tuple.of(label.name(), row.encode()).encode());
+            new Edit(label.name(), row).addTo(edits, node.id);
         }
         found.forEach(each -> each.row = Objects.requireNonNullElse(each.row, row));
     }
@@ -298,26 +334,26 @@ final class NodeJoin {
                             end.end(),
                             found.getFirst().id,
                             found.getFirst().isNew,
-                            end.end() % 2 == 0 ? end.encode() : new byte[0])
+                            end.isSource() ? end.encode() : new byte[0])
                     .addTo(ends);
         } else if (found.isEmpty() && !out.tables.hasUnread()) {
             out.refuse(
-                    end.place(),
+                    end.location(),
                     "there is no %s, which a relationship has as `%s`"
-                            .formatted(named(label, end), end.end() % 2 == 0 ? "from" : "to"),
+                            .formatted(named(label, end), end.isSource() ? "from" : "to"),
                     "load the node too, or correct the key and its type");
         }
     }
 
     /** Decides what becomes of each node of a snapshot, and passes that on to its relationships. */
     private void joinById(Iterator<KeyedBytes> mentions, PeekingCursor found) {
-        String present = "";
+        String nodeId = "";
         Candidate node = null;
         while (mentions.hasNext()) {
             KeyedBytes record = mentions.next();
             Mention next = Mention.decode(record.value());
             String id = Tuple.decode(record.key()).string(0);
-            if (next.end() < 0) {
+            if (next.isNode()) {
                 var ids = new LinkedHashSet<UUID>();
                 byte[] key = Tuple.of(id).encode();
                 for (KeyedBytes match = found.peek();
@@ -326,21 +362,21 @@ final class NodeJoin {
                     ids.add((UUID) Objects.requireNonNull(Tuple.decode(match.value()).get(0)));
                     found.next();
                 }
-                present = id;
-                node = joinWhole(next, ids);
-            } else if (node != null && id.equals(present)) {
+                nodeId = id;
+                node = joinSnapshotNode(next, ids);
+            } else if (node != null && id.equals(nodeId)) {
                 // Only a node that was refused is missing.
                 new RelationshipJoin.End(
                                 next.end(),
                                 node.id,
                                 node.isNew,
-                                next.end() % 2 == 0 ? record.value() : new byte[0])
+                                next.isSource() ? record.value() : new byte[0])
                         .addTo(ends);
             }
         }
     }
 
-    private Candidate joinWhole(Mention row, SequencedSet<UUID> found) {
+    private Candidate joinSnapshotNode(Mention row, SequencedSet<UUID> found) {
         TableShape shape = out.tables.shapes().get(row.shape());
         if (found.isEmpty()) {
             List<String> key = List.of(out.tables.label(shape.name()).key().orElseThrow());
@@ -351,50 +387,50 @@ final class NodeJoin {
                             List.of(),
                             key,
                             _ -> false,
-                            row.place()),
+                            row.location()),
                     row.key(),
                     true);
         }
         if (found.size() > 1) {
             out.refuse(
-                    row.place(),
+                    row.location(),
                     "the keys of the labels %s find different nodes"
                             .formatted(String.join(" and ", shape.labels())),
                     "delete one of these nodes, or give the labels keys that agree");
         }
-        changes.add(
-                Tuple.of(found.getFirst()).encode(), Tuple.of(shape.name(), row.encode()).encode());
+        new Edit(shape.name(), row).addTo(edits, found.getFirst());
         return new Candidate(found.getFirst(), row.key(), false);
     }
 
-    private void apply(PeekingCursor sorted) {
+    private void applyEdits(PeekingCursor sorted) {
         var lookup = new SortedLookup(out.branch, space -> space.rowPrefix(out.nodes.type()));
         for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
             byte[] id = first.key();
             OpenRow before =
                     OpenRow.of(
                             out.nodes.decode(lookup.get(id, 0, id.length).orElseThrow().value()));
-            var lost = new HashSet<String>();
-            var own = new LinkedHashSet<String>();
+            var removedLabels = new HashSet<String>();
+            var loadedLabels = new LinkedHashSet<String>();
             OpenValues.ByName properties = before.properties();
-            byte[] place = JoinedRows.SYNC;
+            byte[] location = JoinedRows.SYNC;
             for (KeyedBytes next = first; next != null; next = sorted.peek(id)) {
-                Tuple change = Tuple.decode(next.value());
-                if (change.isNull(1)) {
-                    lost.addAll(out.tables.coveredWith(change.string(0)));
+                Edit edit = Edit.of(next);
+                Mention row = edit.row();
+                if (row == null) {
+                    removedLabels.addAll(out.tables.coveredWith(edit.label()));
                 } else {
-                    Mention row = Mention.decode(change.bytes(1));
+                    assert row.isNode() : "the end of a relationship edits a node";
                     TableShape shape = out.tables.shapes().get(row.shape());
-                    if (shape.isWhole() && !own.isEmpty()) {
+                    if (shape.isWhole() && !loadedLabels.isEmpty()) {
                         out.refuse(
-                                row.place(),
+                                row.location(),
                                 "the graph has one node for this one and that of "
-                                        + out.text(place),
+                                        + out.text(location),
                                 "take one of their labels from that node");
                     }
-                    own.addAll(shape.labels());
+                    loadedLabels.addAll(shape.labels());
                     if (out.mode == LoadRequest.Mode.SYNC) {
-                        lost.addAll(out.tables.coveredWith(shape.name()));
+                        removedLabels.addAll(out.tables.coveredWith(shape.name()));
                     }
                     properties =
                             shape.applied(
@@ -402,7 +438,7 @@ final class NodeJoin {
                                     properties,
                                     out.tables.label(shape.name()).key().orElseThrow(),
                                     out.mode == LoadRequest.Mode.REPLACE);
-                    place = row.place();
+                    location = row.location();
                 }
                 sorted.next();
             }
@@ -410,14 +446,15 @@ final class NodeJoin {
                     Stream.concat(
                                     before.labels().stream()
                                             .filter(name ->
-                                                    own.contains(name) || !lost.contains(name)),
-                                    own.stream())
+                                                    loadedLabels.contains(name)
+                                                            || !removedLabels.contains(name)),
+                                    loadedLabels.stream())
                             .distinct()
                             .toList();
             if (names.isEmpty()) {
-                out.delete(before, List.of(), place);
+                out.delete(before, List.of(), location);
             } else {
-                out.update(before, names, properties, List.of(), place);
+                out.update(before, names, properties, List.of(), location);
             }
         }
     }

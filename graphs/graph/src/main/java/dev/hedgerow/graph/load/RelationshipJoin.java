@@ -114,7 +114,7 @@ final class RelationshipJoin {
                             List.of(source.node(), target.node()),
                             null,
                             _ -> false,
-                            row.mention().place());
+                            row.mention().location());
         } else {
             groups.add(
                     Tuple.of(source.node(), target.node(), type).encode(),
@@ -255,9 +255,9 @@ final class RelationshipJoin {
                     .skip(1)
                     .forEach(row ->
                             out.refuse(
-                                    row.mention().place(),
+                                    row.mention().location(),
                                     "a %s with these ends is already in %s"
-                                            .formatted(type, out.text(first.mention().place())),
+                                            .formatted(type, out.text(first.mention().location())),
                                     "name the property that tells parallel relationships apart as the key of %s, or use the mode insert"
                                             .formatted(type)));
             if (stored.isEmpty()) {
@@ -275,7 +275,7 @@ final class RelationshipJoin {
                                             keyOf(row.properties(), property, false).canonical(),
                                             _ -> new ArrayList<>())
                                     .add(row));
-            var places = new HashMap<Object, Row>();
+            var locations = new HashMap<Object, Row>();
             for (Row row : rows) {
                 KeyValue own = keyOf(row.cells(), property, row.shape().inferred().isPresent());
                 List<OpenRow> found =
@@ -283,7 +283,7 @@ final class RelationshipJoin {
                                 .filter(old -> own.finds(keyOf(old.properties(), property, false)))
                                 .toList();
                 Row earlier =
-                        places.putIfAbsent(
+                        locations.putIfAbsent(
                                 found.isEmpty()
                                         ? keyOf(row.properties(), property, false)
                                         : found.getFirst().id(),
@@ -291,20 +291,20 @@ final class RelationshipJoin {
                 String named = "a %s with these ends and %s %s".formatted(type, property, own);
                 if (earlier != null) {
                     out.refuse(
-                            row.mention().place(),
+                            row.mention().location(),
                             "%s is already in %s"
-                                    .formatted(named, out.text(earlier.mention().place())),
+                                    .formatted(named, out.text(earlier.mention().location())),
                             "keep one of the rows");
                 } else if (found.isEmpty()) {
                     insert(row);
                 } else if (found.size() > 1) {
                     out.refuse(
-                            row.mention().place(),
+                            row.mention().location(),
                             named + " exists several times",
                             "delete one of them, or choose a key that is unique");
                 } else if (out.mode == LoadRequest.Mode.INSERT) {
                     out.refuse(
-                            row.mention().place(),
+                            row.mention().location(),
                             named + " exists already",
                             "use the mode merge or replace");
                 } else {
@@ -378,7 +378,7 @@ final class RelationshipJoin {
                             ends,
                             key.stream().toList(),
                             taken::contains,
-                            row.mention().place()));
+                            row.mention().location()));
         }
 
         private void update(Row row, OpenRow old) {
@@ -393,7 +393,7 @@ final class RelationshipJoin {
                                     key.orElse(null),
                                     out.mode == LoadRequest.Mode.REPLACE),
                     ends,
-                    row.mention().place());
+                    row.mention().location());
         }
     }
 }

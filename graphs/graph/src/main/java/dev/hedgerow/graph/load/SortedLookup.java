@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up stored rows whose keys are requested in ascending order. It reads ahead a page whose
@@ -56,6 +57,7 @@ public final class SortedLookup {
         private int at;
         private int used;
         private boolean complete;
+        private @Nullable Key last;
 
         Cursor(Reader reader, Key prefix) {
             this.reader = reader;
@@ -68,6 +70,9 @@ public final class SortedLookup {
                 return Optional.empty();
             }
             Key requested = prefix.with(encoded, from, to);
+            assert last == null || last.compareTo(requested) <= 0
+                    : "a lookup goes backwards, and would miss a stored row";
+            last = requested;
             while (at < page.size() && page.get(at).key().compareTo(requested) < 0) {
                 at++;
             }

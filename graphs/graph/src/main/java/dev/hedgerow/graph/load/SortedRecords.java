@@ -5,6 +5,7 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.SpillFile;
 import dev.hedgerow.store.SpillFile.Section;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -16,17 +17,26 @@ public final class SortedRecords implements AutoCloseable {
     private final SpillFile spillFile;
     private final Map<Integer, Section> sections = new HashMap<>();
     private @Nullable EntityType last;
+    private byte[] lastKey = {};
 
     public SortedRecords(Path folder) {
         spillFile = new SpillFile(folder);
     }
 
-    /** Appends a record. Its type is that of the last record, or a new one. */
+    /** Appends a record. Those of a type are consecutive, and their keys ascend strictly. */
     public void add(EntityType type, byte[] key, byte[] value) {
-        if (last != null && last.number() != type.number()) {
-            endSection(last);
+        if (last != null && last.number() == type.number()) {
+            assert Arrays.compareUnsigned(lastKey, key) < 0
+                    : "the keys of " + type.name() + " do not ascend";
+        } else {
+            assert !sections.containsKey(type.number())
+                    : "the records of " + type.name() + " are not consecutive";
+            if (last != null) {
+                endSection(last);
+            }
         }
         last = type;
+        lastKey = key;
         spillFile.add(key, value);
     }
 

@@ -101,10 +101,13 @@ final class TableLoad implements AutoCloseable {
      *
      * @param cells encoded; empty for the target of a relationship, whose source has them. Under
      *     its keys, a node of a snapshot has its id here
-     * @param end for a relationship, twice its number, and one more for its target; else -1
+     * @param end for a relationship, twice its number, and one more for its target; else {@link
+     *     #NODE}
      */
     @SuppressWarnings("ArrayRecordComponent")
     record Mention(int shape, int file, long line, KeyValue key, byte[] cells, long end) {
+        static final long NODE = -1;
+
         /**
          * The fields have fixed widths or lengths, because a tuple would escape the cells once in
          * each sorter.
@@ -163,8 +166,17 @@ final class TableLoad implements AutoCloseable {
             return new String(text, StandardCharsets.UTF_8);
         }
 
-        byte[] place() {
-            return Places.encode(file, line);
+        /** Whether it is a row of a table of nodes, and not the end of a relationship. */
+        boolean isNode() {
+            return end == NODE;
+        }
+
+        boolean isSource() {
+            return end % 2 == 0;
+        }
+
+        byte[] location() {
+            return SourceLocations.encode(file, line);
         }
     }
 
@@ -217,7 +229,7 @@ final class TableLoad implements AutoCloseable {
     }
 
     /**
-     * @param file its number in the {@link Places}
+     * @param file its number in the {@link SourceLocations}
      * @throws HedgerowException INVALID_REQUEST if the table does not say which entities it means
      */
     void add(RowBatch batch, int file) {
@@ -265,7 +277,7 @@ final class TableLoad implements AutoCloseable {
         };
     }
 
-    private OpenValues.ByName properties(Map<String, @Nullable Object> values, Object place) {
+    private OpenValues.ByName properties(Map<String, @Nullable Object> values, Object location) {
         Property property =
                 rowMapper.schema().edges().getFirst().shape().property(OpenRow.PROPERTIES);
         Object raw = values.get(property.name());
@@ -273,7 +285,7 @@ final class TableLoad implements AutoCloseable {
                 ? OpenValues.ByName.EMPTY
                 : raw instanceof OpenValues.ByName typed
                         ? typed
-                        : switch (Values.typed(property, raw, place.toString())) {
+                        : switch (Values.typed(property, raw, location.toString())) {
                             case Values.Typed(Object typed) ->
                                     (OpenValues.ByName) Objects.requireNonNull(typed);
                             case Values.Refused(Violation violation) -> {
@@ -312,12 +324,18 @@ final class TableLoad implements AutoCloseable {
                     KeyValue.of(
                             Objects.requireNonNull(properties.get(label.key().orElseThrow())),
                             false);
-            add(label, new Mention(shape, file, node.place().line(), key, id, -1));
+            add(label, new Mention(shape, file, node.place().line(), key, id, Mention.NODE));
         }
         byte[] cells = Values.encode(properties);
         byId.add(
                 Tuple.of(String.valueOf(node.values().get("id")), 0).encode(),
-                new Mention(shape, file, node.place().line(), KeyValue.of("", false), cells, -1)
+                new Mention(
+                                shape,
+                                file,
+                                node.place().line(),
+                                KeyValue.of("", false),
+                                cells,
+                                Mention.NODE)
                         .encode());
         return cells.length;
     }
@@ -423,7 +441,12 @@ final class TableLoad implements AutoCloseable {
                 add(
                         label,
                         new Mention(
-                                number, file, batch.lines()[row], value, shape.encode(cells), -1)));
+                                number,
+                                file,
+                                batch.lines()[row],
+                                value,
+                                shape.encode(cells),
+                                Mention.NODE)));
     }
 
     private Optional<KeyValue> key(
@@ -466,7 +489,7 @@ final class TableLoad implements AutoCloseable {
     private void add(Label label, Mention mention) {
         byte[] prefix = prefix(label.number(), mention.key());
         byte[] key = Arrays.copyOf(prefix, prefix.length + 1);
-        key[prefix.length] = (byte) (mention.end() < 0 ? 0 : 1);
+        key[prefix.length] = (byte) (mention.isNode() ? 0 : 1);
         sorter.add(key, mention.encode());
         if (++keys <= PROBES_MAX) {
             label.probes().add(mention.key());

@@ -34,7 +34,7 @@ final class BranchMergeInputs extends MergeInputs {
                             graphContext,
                             request,
                             new MergeSource.Target(into(), ours(), now(), now(), this::past));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             close();
             throw e;
         }

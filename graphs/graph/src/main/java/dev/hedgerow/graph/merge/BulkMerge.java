@@ -30,10 +30,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Merges branches of any size as one commit. It sorts the changes on disk, decides each row ({@link
- * MergeDecisions}, {@link DeletedNodeConflicts}), checks the result, writes it in a bulk load
- * ({@link MergeWriter}) and publishes it with one small transaction. So a crash leaves either all
- * changes or none. Meanwhile, writers of the target branch are refused and readers continue.
+ * Runs a merge or revert that exceeds a transaction, as one commit. The {@linkplain
+ * dev.hedgerow.graph.merge package} describes the protocol.
+ *
+ * <p>An {@link #attempt} locks the rows of the target branch with a bulk load, and only then opens
+ * its snapshot, so its decisions about rows stay valid however long they take. The lock does not
+ * cover the branch's schema version or its record of merges. {@link #publish} validates these
+ * optimistically, and the merge starts again if they have changed.
+ *
+ * <p>A preview computes the same result without a lock, into a sink that only lists the changes.
  */
 final class BulkMerge {
     /** The maximum number of attempts. A merge starts again if its branches change. */
@@ -60,27 +65,28 @@ final class BulkMerge {
     }
 
     MergePreview preview(
-            MergeRequest request, MergePreview.Page listing, Supplier<MergeInputs> inputs) {
-        try (var sides = inputs.get();
-                var changes = new PreviewedChanges(graphContext, sides.states(), listing)) {
-            var listed = new ListedChanges(sides.rows(), sides.ours(), changes);
-            Result result = run(sides, new Wanted(request, listing), listed, _ -> {});
+            MergeRequest request, MergePreview.Page listing, Supplier<MergeInputs> open) {
+        try (var inputs = open.get();
+                var changes = new PreviewedChanges(graphContext, inputs.states(), listing)) {
+            var listed = new ListedChanges(inputs.rows(), inputs.ours(), changes);
+            Result result =
+                    computeWithReservedBuffers(inputs, new Task(request, listing), listed, _ -> {});
             return changes.preview(
-                    sides.merged(), result.conflicts(), result.rejected().violations());
+                    inputs.merged(), result.conflicts(), result.rejected().violations());
         }
     }
 
     /**
-     * @param inputs opens the inputs of an attempt, after other writers of the branch are refused
+     * @param open opens the inputs of an attempt, after other writers of the branch are refused
      */
     MergeOutcome merge(
             MergeRequest request,
             byte[] digest,
             MergeRequest.Progress progress,
-            Supplier<MergeInputs> inputs) {
+            Supplier<MergeInputs> open) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                return attempt(request, digest, progress, inputs);
+                return attempt(request, digest, progress, open);
             } catch (ConcurrentChange _) {
                 progress.at(0);
             }
@@ -95,22 +101,26 @@ final class BulkMerge {
             MergeRequest request,
             byte[] digest,
             MergeRequest.Progress progress,
-            Supplier<MergeInputs> inputs) {
+            Supplier<MergeInputs> open) {
         BranchRecord into;
         try (var now = graphContext.store().snapshot()) {
             into = BranchRecord.read(now, graphContext.id(), request.into());
         }
         var space = new BranchKeys(graphContext.id(), into.number());
         try (BulkLoad load = graphContext.store().bulkLoad(space.loaded());
-                var sides = inputs.get()) {
-            if (sides.into().number() != into.number()) {
+                var inputs = open.get()) {
+            assert !load.begun().isAfter(inputs.now().stamp())
+                    : "the target branch was read before it was locked";
+            if (inputs.into().number() != into.number()) {
                 throw new ConcurrentChange();
             }
-            MergeCommit.checkHeads(sides.ours(), sides.theirs(), request);
-            var wanted = new Wanted(request, MergePreview.Page.FIRST);
-            Result result = run(sides, wanted, BulkLoadSink.of(load, sides.ours()), progress);
-            if (result.isEmpty() && !sides.needsCommit(result.changed())) {
-                return new MergeOutcome.UpToDate(sides.ours().head());
+            MergeCommit.checkHeads(inputs.ours(), inputs.theirs(), request);
+            var task = new Task(request, MergePreview.Page.FIRST);
+            Result result =
+                    computeWithReservedBuffers(
+                            inputs, task, BulkLoadSink.of(load, inputs.ours()), progress);
+            if (result.isEmpty() && !inputs.needsCommit(result.comparedRows())) {
+                return new MergeOutcome.UpToDate(inputs.ours().head());
             }
             if (result.conflicts().total() > 0) {
                 return result.conflicts();
@@ -125,18 +135,22 @@ final class BulkMerge {
                     digest,
                     tx ->
                             new MergeCommit.Result(
-                                    publish(tx, sides, request, load, result), Optional.empty()));
+                                    publish(tx, inputs, request, load, result), Optional.empty()));
         } catch (MergeCommit.MergeAborted mergeAborted) {
             return mergeAborted.outcome();
         }
     }
 
     /** A request, and what to list of its conflicts. */
-    private record Wanted(MergeRequest request, MergePreview.Page listing) {}
+    private record Task(MergeRequest request, MergePreview.Page listing) {}
 
-    /** The result of a merge. */
+    /**
+     * The result of a merge before it is published.
+     *
+     * @param deltas the changes of the branch's row counters
+     */
     private record Result(
-            long changed,
+            long comparedRows,
             MergeOutcome.Conflicts conflicts,
             MergeOutcome.Rejected rejected,
             Counts counts,
@@ -147,77 +161,90 @@ final class BulkMerge {
         }
     }
 
-    private Result run(
-            MergeInputs sides, Wanted wanted, BulkLoadSink target, MergeRequest.Progress progress) {
+    private Result computeWithReservedBuffers(
+            MergeInputs inputs, Task task, BulkLoadSink target, MergeRequest.Progress progress) {
         // the sorters spill, so this limits the number of a token's large merges
         long buffers = Math.min(graphContext.loads().partBytes(), HeapBudget.buffer(BUFFER_SHARE));
         ResourceAccount.current().reserve(buffers);
         try {
-            return decide(sides, wanted, target, progress);
+            return compute(inputs, task, target, progress);
         } finally {
             ResourceAccount.current().release(buffers);
         }
     }
 
-    private Result decide(
-            MergeInputs sides, Wanted wanted, BulkLoadSink target, MergeRequest.Progress progress) {
+    private Result compute(
+            MergeInputs inputs, Task task, BulkLoadSink target, MergeRequest.Progress progress) {
         var limits = graphContext.loads();
-        var settled = new Violations(WriteOutcome.VIOLATIONS_MAX);
-        var checked = new Violations(WriteOutcome.VIOLATIONS_MAX);
+        var ofResolutions = new Violations(WriteOutcome.VIOLATIONS_MAX);
+        var ofRows = new Violations(WriteOutcome.VIOLATIONS_MAX);
         var threeWayMerge =
-                new ThreeWayMerge(sides.states(), wanted.request(), settled, wanted.listing());
-        var types = LoadedTypes.of(sides.ours(), sides.rows());
-        try (var decisions = new MergeDecisions(sides, threeWayMerge, limits, progress::at);
+                new ThreeWayMerge(inputs.states(), task.request(), ofResolutions, task.listing());
+        var types = LoadedTypes.of(inputs.ours(), inputs.rows());
+        var keptEdges = new KeptEdges(inputs.states(), threeWayMerge);
+        try (var decisions =
+                        new MergeDecisions(inputs, threeWayMerge, keptEdges, limits, progress::at);
                 var deletedNodeConflicts =
-                        new DeletedNodeConflicts(sides, threeWayMerge, decisions, limits)) {
-            var keptEdges = new KeptEdges(sides.states(), threeWayMerge);
-            sides.states().findDroppedWrites(threeWayMerge.conflicts(), limits);
-            long changed = decisions.decide(types, keptEdges, settled);
-            deletedNodeConflicts.settle(types);
-            decisions.keepEdges(types, keptEdges, deletedNodeConflicts::restored);
-            var decided = new Decided(sides, threeWayMerge, decisions, deletedNodeConflicts);
+                        new DeletedNodeConflicts(inputs, threeWayMerge, decisions, limits)) {
+            inputs.states().findDroppedWrites(threeWayMerge.conflicts(), limits);
+            long comparedRows = decisions.decideRows(types, ofResolutions);
+            deletedNodeConflicts.resolve(types);
+            decisions.revise(types, deletedNodeConflicts::restoredNodes);
+            var decided = new Decided(inputs, threeWayMerge, decisions, deletedNodeConflicts);
             try (var writer =
                     new MergeWriter(
                             decided,
                             target,
                             limits,
-                            checked.diverting(
-                                    threeWayMerge.conflicts().duplicates(sides.states()::versions)),
+                            ofRows.diverting(
+                                    threeWayMerge
+                                            .conflicts()
+                                            .duplicates(inputs.states()::versions)),
                             progress::at)) {
                 writer.write(types);
             }
             var conflicts =
                     new MergeOutcome.Conflicts(
-                            sides.complete(keptEdges.explained(threeWayMerge.conflicts().listed())),
+                            inputs.complete(
+                                    keptEdges.explained(threeWayMerge.conflicts().listed())),
                             threeWayMerge.conflicts().total());
+            // Rows with conflicts are not final, so their violations mean nothing.
             return new Result(
-                    changed,
+                    comparedRows,
                     conflicts,
-                    rejected(settled, conflicts.total() > 0 ? new Violations(0) : checked),
+                    rejected(ofResolutions, conflicts.total() > 0 ? new Violations(0) : ofRows),
                     types.counts(),
-                    types.deltas(sides.ours().space()));
+                    types.deltas(inputs.ours().space()));
         }
     }
 
     /** The problems of resolutions, then those of rows. */
-    private static MergeOutcome.Rejected rejected(Violations settled, Violations checked) {
-        var first = new ArrayList<Violation>(settled.first());
-        checked.first().stream()
+    private static MergeOutcome.Rejected rejected(Violations ofResolutions, Violations ofRows) {
+        var first = new ArrayList<Violation>(ofResolutions.first());
+        ofRows.first().stream()
                 .limit(WriteOutcome.VIOLATIONS_MAX - first.size())
                 .forEach(first::add);
-        return new MergeOutcome.Rejected(first, settled.total() + checked.total());
+        return new MergeOutcome.Rejected(first, ofResolutions.total() + ofRows.total());
     }
 
     /** Publishes the merge as a commit. */
     private Counts publish(
-            Transaction tx, MergeInputs sides, MergeRequest request, BulkLoad load, Result result) {
-        BranchRecord into = MergeInputs.same(tx, graphContext, sides.into());
-        if (into.schemaVersion() != sides.into().schemaVersion() || !sides.isCurrent(tx, into)) {
+            Transaction tx,
+            MergeInputs inputs,
+            MergeRequest request,
+            BulkLoad load,
+            Result result) {
+        assert result.conflicts().total() == 0 && result.rejected().total() == 0
+                : "a merge with conflicts or violations is published";
+        assert load.rows() >= result.counts().total()
+                : "the merge counts more changes than it has written";
+        BranchRecord into = MergeInputs.same(tx, graphContext, inputs.into());
+        if (into.schemaVersion() != inputs.into().schemaVersion() || !inputs.isCurrent(tx, into)) {
             throw new ConcurrentChange();
         }
-        MergeCommit.checkHeads(BranchOverlay.of(graphContext, into, tx), sides.theirs(), request);
-        BranchKeys space = sides.ours().space();
-        var head = sides.record(tx, into, request);
+        MergeCommit.checkHeads(BranchOverlay.of(graphContext, into, tx), inputs.theirs(), request);
+        BranchKeys space = inputs.ours().space();
+        var head = inputs.record(tx, into, request);
         // a new unique rule has entries although no row changes
         if (load.rows() == 0) {
             CommitCodec.write(tx, space, head, Counts.NONE, List.of());

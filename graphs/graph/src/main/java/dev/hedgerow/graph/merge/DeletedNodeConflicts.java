@@ -22,36 +22,46 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds conflicts of deleted nodes in a large merge: the target branch added edges to a node that
- * the source branch deleted. The node stays, or its edges are deleted too if the merge takes the
- * source side. The check reads nodes, merged edges and stored edges together, once for each end of
- * each edge type.
+ * Keeps a large merge from leaving edges without their nodes.
+ *
+ * <p>Theirs deletes a node with the edges that it knows. If ours has added another one, no row has
+ * changed on both sides, and yet the result is invalid. So each node that {@link MergeDecisions}
+ * deletes is checked for <i>remaining</i> edges: those that the target stores or the merge writes,
+ * less those that the merge deletes. A remaining edge is a conflict of the node. With the
+ * resolution {@code theirs} these edges are deleted too ({@link #cascadedEdges}); otherwise the
+ * node stays ({@link #restoredNodes}).
+ *
+ * <p>The deleted nodes are merge-joined with the decided edges, once for each end of each edge
+ * type. The stored edges take one range scan for each deleted node and end.
  */
 final class DeletedNodeConflicts implements AutoCloseable {
     private static final byte[] NOTHING = {};
 
-    private final MergeInputs sides;
+    private final MergeInputs inputs;
     private final ThreeWayMerge threeWayMerge;
     private final MergeDecisions decisions;
-    private final ExternalSorter holding;
-    private final ExternalSorter removed;
-    private final SortedRecords restored;
+
+    /** From the key of a node that stays to that of a remaining edge, which the conflict names. */
+    private final ExternalSorter blockedNodes;
+
+    private final ExternalSorter cascadedEdges;
+    private final SortedRecords restoredNodes;
 
     DeletedNodeConflicts(
-            MergeInputs sides,
+            MergeInputs inputs,
             ThreeWayMerge threeWayMerge,
             MergeDecisions decisions,
             LoadRequest.Limits limits) {
-        this.sides = sides;
+        this.inputs = inputs;
         this.threeWayMerge = threeWayMerge;
         this.decisions = decisions;
-        holding = new ExternalSorter(limits.folder(), limits.partBytes());
-        removed = new ExternalSorter(limits.folder(), limits.partBytes());
-        restored = new SortedRecords(limits.folder());
+        blockedNodes = new ExternalSorter(limits.folder(), limits.partBytes());
+        cascadedEdges = new ExternalSorter(limits.folder(), limits.partBytes());
+        restoredNodes = new SortedRecords(limits.folder());
     }
 
     /** Decides every deleted node. */
-    void settle(LoadedTypes types) {
+    void resolve(LoadedTypes types) {
         if (!decisions.deletesNodes()) {
             return;
         }
@@ -59,37 +69,38 @@ final class DeletedNodeConflicts implements AutoCloseable {
             var type = (EdgeType) edges.type();
             for (LoadedType nodes : types.nodes()) {
                 if (type.from().number() == nodes.type().number()) {
-                    new Side(edges, true).look(nodes);
+                    new EndJoin(edges, true).checkDeleted(nodes);
                 }
                 if (type.to().number() == nodes.type().number()) {
-                    new Side(edges, false).look(nodes);
+                    new EndJoin(edges, false).checkDeleted(nodes);
                 }
             }
         }
-        var sorted = new PeekingCursor(holding.sorted());
+        var sorted = new PeekingCursor(blockedNodes.sorted());
         for (LoadedType nodes : types.nodes()) {
-            for (var next = sorted.peek(nodes.head());
+            for (var next = sorted.peek(nodes.sortPrefix());
                     next != null;
-                    next = sorted.peek(nodes.head())) {
+                    next = sorted.peek(nodes.sortPrefix())) {
                 sorted.skip();
                 restore(LoadedRow.read(nodes, next), types, next.value());
             }
         }
     }
 
+    /** Records the conflict, once for each node, and takes back its deletion. */
     private void restore(LoadedRow node, LoadedTypes types, byte[] edgeKey) {
         for (LoadedType edges : types.edges()) {
             if (edges.has(edgeKey)) {
                 var edge = LoadedRow.read(edges, new KeyedBytes(edgeKey, NOTHING));
-                String problem = MergePlan.heldBy(sides.rows(), (EdgeRef) edge.ref());
-                RowVersions row = sides.states().versions(node.ref());
+                String problem = MergePlan.heldBy(inputs.rows(), (EdgeRef) edge.ref());
+                RowVersions row = inputs.states().versions(node.ref());
                 var _ = threeWayMerge.settleWhole(row, problem);
                 Map<Integer, Object> kept =
                         row.ours() == null ? null : threeWayMerge.checked(node.ref(), row.ours());
-                restored.add(
+                restoredNodes.add(
                         node.type().type(),
                         node.key(),
-                        kept != null && sides.states().schemas().isRewritten(node.ref().type())
+                        kept != null && inputs.states().schemas().isRewritten(node.ref().type())
                                 ? LoadedRow.value(
                                         Change.Kind.UPDATED, node.type().rows().encode(kept))
                                 : NOTHING);
@@ -101,80 +112,86 @@ final class DeletedNodeConflicts implements AutoCloseable {
      * The keys of nodes of the type that stay although the merge would delete them. Those that must
      * be rewritten have a value.
      */
-    PeekingCursor restored(LoadedType type) {
-        return new PeekingCursor(restored.of(type.type()));
+    PeekingCursor restoredNodes(LoadedType type) {
+        return new PeekingCursor(restoredNodes.of(type.type()));
     }
 
     /** The edges that are deleted with their nodes. Edges can repeat. Can be read once. */
-    PeekingCursor removed() {
-        return new PeekingCursor(removed.sorted());
+    PeekingCursor cascadedEdges() {
+        return new PeekingCursor(cascadedEdges.sorted());
     }
 
-    /** One end of all edges of a type. */
-    private final class Side {
+    /** Joins the deleted nodes with one end of the edges of one type. */
+    private final class EndJoin {
         private final LoadedType type;
         private final boolean outgoing;
         private final PeekingCursor decided;
-        private final Key prefix;
-        private final int begin;
+        private final Key storedPrefix;
 
-        Side(LoadedType type, boolean outgoing) {
+        /** Of this end in the sort key of a decided edge. */
+        private final int endOffset;
+
+        EndJoin(LoadedType type, boolean outgoing) {
             this.type = type;
             this.outgoing = outgoing;
             decided = new PeekingCursor(outgoing ? decisions.of(type) : decisions.byTarget(type));
-            prefix = outgoing ? type.stored() : sides.ours().space().incomingPrefix();
-            begin = outgoing ? type.head().length : type.number().length;
+            storedPrefix = outgoing ? type.stored() : inputs.ours().space().incomingPrefix();
+            endOffset = outgoing ? type.sortPrefix().length : type.number().length;
         }
 
-        void look(LoadedType nodes) {
+        void checkDeleted(LoadedType nodes) {
             Iterator<KeyedBytes> all = decisions.of(nodes);
             while (all.hasNext()) {
                 KeyedBytes next = all.next();
                 if (LoadedRow.kind(next.value()) == Change.Kind.DELETED) {
-                    look(LoadedRow.read(nodes, next));
+                    checkDeleted(LoadedRow.read(nodes, next));
                 }
             }
         }
 
-        private void look(LoadedRow node) {
+        private void checkDeleted(LoadedRow node) {
             byte[] end = node.ownKey();
             for (KeyedBytes next = decided.peek();
-                    next != null && compare(next, end) < 0;
+                    next != null && compareEnd(next, end) < 0;
                     next = decided.peek()) {
                 decided.skip();
             }
-            var left = new Left(end);
-            EdgeRef edge = left.next();
+            var remaining = new RemainingEdges(end);
+            EdgeRef edge = remaining.next();
             if (edge == null) {
                 return;
             }
-            if (!threeWayMerge.takesTheirs(node.ref(), () -> sides.states().versions(node.ref()))) {
-                holding.add(node.key(), LoadedRow.key(edge));
+            if (!threeWayMerge.takesTheirs(
+                    node.ref(), () -> inputs.states().versions(node.ref()))) {
+                blockedNodes.add(node.key(), LoadedRow.key(edge));
                 return;
             }
-            for (; edge != null; edge = left.next()) {
-                removed.add(LoadedRow.key(edge), NOTHING);
+            for (; edge != null; edge = remaining.next()) {
+                cascadedEdges.add(LoadedRow.key(edge), NOTHING);
             }
         }
 
-        private int compare(KeyedBytes edge, byte[] end) {
+        private int compareEnd(KeyedBytes edge, byte[] end) {
             byte[] key = edge.key();
             return Arrays.compareUnsigned(
-                    key, begin + 1, Tuple.end(key, begin) - 1, end, 0, end.length);
+                    key, endOffset + 1, Tuple.end(key, endOffset) - 1, end, 0, end.length);
         }
 
-        /** The remaining edges of a deleted node: stored ones and merged ones. */
-        private final class Left {
+        /**
+         * The remaining edges of one deleted node. A decision replaces the stored edge with its
+         * key.
+         */
+        private final class RemainingEdges {
             private final byte[] end;
             private final Iterator<Entry> stored;
-            private @Nullable Key at;
+            private @Nullable Key storedKey;
 
-            Left(byte[] end) {
+            RemainingEdges(byte[] end) {
                 this.end = end;
                 int number = type.type().number();
                 Tuple node = Tuple.decode(end);
                 stored =
-                        sides.ours()
+                        inputs.ours()
                                 .scan(space ->
                                         outgoing
                                                 ? space.outgoing(number, node)
@@ -184,27 +201,29 @@ final class DeletedNodeConflicts implements AutoCloseable {
             }
 
             private void advance() {
-                BranchOverlay ours = sides.ours();
-                at = null;
+                BranchOverlay ours = inputs.ours();
+                storedKey = null;
                 if (stored.hasNext()) {
                     Key key = stored.next().key();
-                    at = ours.hasAncestors() ? ours.space().rebased(key) : key;
+                    storedKey = ours.hasAncestors() ? ours.space().rebased(key) : key;
                 }
             }
 
             @Nullable EdgeRef next() {
                 while (true) {
-                    Key here = at;
+                    Key current = storedKey;
                     KeyedBytes next = decided.peek();
-                    if (next == null || compare(next, end) != 0) {
+                    if (next == null || compareEnd(next, end) != 0) {
                         advance();
-                        return here == null ? null : edge(here);
+                        return current == null ? null : edge(current);
                     }
-                    Key key = prefix.with(next.key(), outgoing ? begin : 0, next.key().length);
-                    int order = here == null ? -1 : key.compareTo(here);
-                    if (order > 0 && here != null) {
+                    Key key =
+                            storedPrefix.with(
+                                    next.key(), outgoing ? endOffset : 0, next.key().length);
+                    int order = current == null ? -1 : key.compareTo(current);
+                    if (order > 0 && current != null) {
                         advance();
-                        return edge(here);
+                        return edge(current);
                     }
                     decided.skip();
                     if (order == 0) {
@@ -224,9 +243,9 @@ final class DeletedNodeConflicts implements AutoCloseable {
 
     @Override
     public void close() {
-        try (holding;
-                removed) {
-            restored.close();
+        try (blockedNodes;
+                cascadedEdges) {
+            restoredNodes.close();
         }
     }
 }

@@ -85,7 +85,7 @@ public final class Differences {
         var from = BranchSnapshot.open(graphContext, first);
         try {
             return new Pair(from, BranchSnapshot.open(graphContext, second), true);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             from.close();
             throw e;
         }

@@ -30,7 +30,7 @@ final class EarlierState implements AutoCloseable {
         open = BranchSnapshot.open(graphContext, request.at());
         try {
             commit = open.layers().head();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             open.close();
             throw e;
         }

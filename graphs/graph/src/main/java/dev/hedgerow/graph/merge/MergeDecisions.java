@@ -21,6 +21,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Reader.Entry;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -34,298 +35,351 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges each changed row of a large merge. It reads the three versions in key order and writes the
- * differences from ours. Edges are written a second time, sorted by target.
+ * The changes that a large merge makes to the target branch, decided row by row and kept in
+ * temporary files.
+ *
+ * <p>A small merge can revise any decision in its change set. These files are written once, in key
+ * order, but the fate of an edge depends on that of its nodes, which depends on their other edges.
+ * So there are two rounds:
+ *
+ * <ol>
+ *   <li>{@link #decideRows} sorts the keys that can differ, reads base, ours and theirs of each in
+ *       one pass, and records a <i>decision</i> wherever the result of {@link ThreeWayMerge}
+ *       differs from ours.
+ *   <li>{@link DeletedNodeConflicts} reads these, and finds the deleted nodes that still have
+ *       edges.
+ *   <li>{@link #revise} records <i>revisions</i>: the edges that stay because their node does
+ *       ({@link KeptEdges}), and the marker rows of {@link Incarnations}.
+ * </ol>
+ *
+ * <p>{@link #of} and {@link #byTarget} merge both rounds on read, and a revision replaces the
+ * decision with its key. For example, theirs has deleted the node A and with it the edge A&rarr;B,
+ * and ours has changed A. With the resolution {@code ours}, the first round decides nothing for A,
+ * and deletes the edge. The second cancels that deletion.
+ *
+ * <p>Inserted and deleted edges are also recorded in the order of their targets, for the index of
+ * incoming edges.
  */
 final class MergeDecisions implements AutoCloseable {
-    private static final int STRIDE = 10_000;
+    private static final int PROGRESS_INTERVAL = 10_000;
 
-    private final MergeInputs sides;
+    /** The value of a record of which only the key matters. */
+    private static final byte[] KEY_ONLY = {};
+
+    /** The value of a revision that leaves the row as the target branch stores it. */
+    private static final byte[] CANCELLED = {};
+
+    private final MergeInputs inputs;
     private final ThreeWayMerge threeWayMerge;
+    private final KeptEdges keptEdges;
     private final LoadRequest.Limits limits;
     private final LongConsumer progress;
-    private final SortedRecords rows;
-    private final SortedRecords targets;
+    private final Round decisions;
+    private final Round revisions;
 
-    /** Nodes that a resolution keeps against a deletion. */
+    /** The nodes that one side has deleted, and that the first round keeps. */
     private final SortedRecords keptNodes;
 
-    /**
-     * The joins of {@link Incarnations}, and the edges of kept nodes. They replace merged rows; an
-     * empty value cancels a deletion.
-     */
-    private final SortedRecords keptRows;
+    /** The rows of {@link Incarnations} to insert. The first round finds them in any order. */
+    private final ExternalSorter markers;
 
-    private final SortedRecords keptTargets;
-    private final ExternalSorter joins;
     private boolean deletesNodes;
-    private long seen;
+    private long comparedRows;
+
+    /**
+     * The records of one round, in the form of {@link LoadedRow}.
+     *
+     * @param rows nodes by key, and edges by source
+     */
+    private record Round(SortedRecords rows, SortedRecords edgesByTarget) implements AutoCloseable {
+        Round(Path folder) {
+            this(new SortedRecords(folder), new SortedRecords(folder));
+        }
+
+        @Override
+        public void close() {
+            try (rows) {
+                edgesByTarget.close();
+            }
+        }
+    }
 
     MergeDecisions(
-            MergeInputs sides,
+            MergeInputs inputs,
             ThreeWayMerge threeWayMerge,
+            KeptEdges keptEdges,
             LoadRequest.Limits limits,
             LongConsumer progress) {
-        this.sides = sides;
+        this.inputs = inputs;
         this.threeWayMerge = threeWayMerge;
+        this.keptEdges = keptEdges;
         this.limits = limits;
         this.progress = progress;
-        rows = new SortedRecords(limits.folder());
-        targets = new SortedRecords(limits.folder());
+        decisions = new Round(limits.folder());
+        revisions = new Round(limits.folder());
         keptNodes = new SortedRecords(limits.folder());
-        keptRows = new SortedRecords(limits.folder());
-        keptTargets = new SortedRecords(limits.folder());
-        joins = new ExternalSorter(limits.folder(), limits.partBytes());
+        markers = newSorter();
     }
 
-    /** Processes every row that has changed on the merged branch. Returns their number. */
-    long decide(LoadedTypes types, KeptEdges ends, Violations violations) {
-        try (var changed = new ExternalSorter(limits.folder(), limits.partBytes());
-                var byTarget = new ExternalSorter(limits.folder(), limits.partBytes())) {
-            threeWayMerge.onJoin(join ->
-                    joins.add(
-                            LoadedRow.key(join),
-                            LoadedRow.value(
-                                    Change.Kind.INSERTED,
-                                    sides.rows().encode(join, Incarnations.row(join)))));
-            Consumer<Ref> add =
-                    ref -> {
-                        if (sides.rows().schema().find(ref.type()).isPresent()) {
-                            changed.add(LoadedRow.key(ref), BranchOverlay.TOMBSTONE);
-                            step(changed.count());
-                        }
-                    };
-            sides.eachChanged(add);
-            for (EntityType type : schemas().scanned()) {
-                for (BranchOverlay side :
-                        schemas().isRewritten(type.number())
-                                ? List.of(sides.ours(), sides.theirs())
-                                : List.of(sides.ours())) {
-                    side.scan(space -> space.rows(type))
-                            .forEach(entry -> add.accept(GraphKeys.ref(type, entry.key())));
-                }
-            }
-            var cursor = new PeekingCursor(changed.sorted());
-            for (LoadedType type : types.all()) {
-                decide(type, cursor, byTarget, row -> hasEnds(row, ends, violations));
-            }
-            copy(byTarget, types, LoadedType::number, targets);
-        }
-        return seen;
-    }
-
-    private void keepJoins(LoadedTypes types, PeekingCursor sorted) {
-        for (LoadedType type : types.nodes()) {
-            byte[] last = {};
-            for (var next = sorted.peek(type.head());
-                    next != null;
-                    next = sorted.peek(type.head())) {
-                sorted.skip();
-                if (!Arrays.equals(next.key(), last)) {
-                    keptRows.add(type.type(), next.key(), next.value());
-                }
-                last = next.key();
-            }
-        }
+    private ExternalSorter newSorter() {
+        return new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
     private MergeSchemas schemas() {
-        return sides.states().schemas();
+        return inputs.states().schemas();
+    }
+
+    /** The first round. Returns the number of rows that it has compared. */
+    long decideRows(LoadedTypes types, Violations violations) {
+        threeWayMerge.onJoin(this::addMarker);
+        try (var keys = newSorter();
+                var byTarget = newSorter()) {
+            collectKeys(keys);
+            var sorted = new PeekingCursor(keys.sorted());
+            for (LoadedType type : types.all()) {
+                var decider = new TypeDecider(type, byTarget, violations);
+                for (var key = sorted.peek(type.sortPrefix());
+                        key != null;
+                        key = sorted.peek(type.sortPrefix())) {
+                    sorted.skip();
+                    reportProgress(++comparedRows);
+                    decider.decide(LoadedRow.read(type, key));
+                }
+            }
+            assert sorted.peek() == null : "a changed row was not merged";
+            copyDistinct(byTarget, types.edges(), LoadedType::number, decisions.edgesByTarget());
+        }
+        return comparedRows;
+    }
+
+    private void addMarker(NodeRef marker) {
+        byte[] row = inputs.rows().encode(marker, Incarnations.row(marker));
+        markers.add(LoadedRow.key(marker), LoadedRow.value(Change.Kind.INSERTED, row));
     }
 
     /**
-     * The stored edges of a type that the target branch had dropped did not go with their nodes.
-     * They are new to it, and need their ends like any new edge.
+     * Adds the keys that theirs can have changed, and all keys of the types that the merged schema
+     * must check or rewrite. Keys can repeat.
      */
-    private boolean hasEnds(RowVersions row, KeptEdges ends, Violations violations) {
-        if (!(row.ref() instanceof EdgeRef edge)) {
+    private void collectKeys(ExternalSorter keys) {
+        Consumer<Ref> add =
+                ref -> {
+                    if (inputs.rows().schema().find(ref.type()).isPresent()) {
+                        keys.add(LoadedRow.key(ref), KEY_ONLY);
+                        reportProgress(keys.count());
+                    }
+                };
+        inputs.eachChanged(add);
+        for (EntityType type : schemas().scanned()) {
+            List<BranchOverlay> sides =
+                    schemas().isRewritten(type.number())
+                            ? List.of(inputs.ours(), inputs.theirs())
+                            : List.of(inputs.ours());
+            for (BranchOverlay side : sides) {
+                side.scan(space -> space.rows(type))
+                        .forEach(entry -> add.accept(GraphKeys.ref(type, entry.key())));
+            }
+        }
+    }
+
+    /** Decides the rows of one type, which must come in key order. */
+    private final class TypeDecider {
+        private final LoadedType type;
+        private final ExternalSorter byTarget;
+        private final Violations violations;
+        private final boolean isRewritten;
+
+        /** For ours, theirs, and each state of the base. */
+        private final IdentityHashMap<BranchOverlay, SortedLookup> lookups =
+                new IdentityHashMap<>();
+
+        TypeDecider(LoadedType type, ExternalSorter byTarget, Violations violations) {
+            this.type = type;
+            this.byTarget = byTarget;
+            this.violations = violations;
+            isRewritten = schemas().isRewritten(type.type().number());
+        }
+
+        void decide(LoadedRow row) {
+            Ref ref = row.ref();
+            Optional<Entry> stored = lookUp(inputs.ours(), row);
+            var base = inputs.base().read(state -> converted(state, ref, lookUp(state, row)));
+            var ours = converted(inputs.ours(), ref, stored);
+            var theirs = converted(inputs.theirs(), ref, lookUp(inputs.theirs(), row));
+            RowVersions versions = inputs.states().versions(ref, base, ours, theirs);
+
+            Map<Integer, Object> merged = threeWayMerge.merge(versions);
+            // The target can still store the rows of a type that it has dropped.
+            boolean isRevived = merged != null && stored.isPresent() && ours == null;
+            if (isRevived && ref instanceof EdgeRef edge && !checkEnds(edge, versions)) {
+                merged = null;
+            }
+            if (merged != null && KeptEdges.isDeletedOnOneSide(inputs.base(), versions)) {
+                keptNodes.add(type.type(), row.key(), KEY_ONLY);
+            }
+            if (!Objects.equals(ours, merged) || needsRewrite(stored, merged)) {
+                addDecision(row, stored.isPresent(), merged);
+            }
+        }
+
+        private Optional<Entry> lookUp(BranchOverlay state, LoadedRow row) {
+            return lookups.computeIfAbsent(
+                            state,
+                            _ -> new SortedLookup(state, space -> space.rowPrefix(type.type())))
+                    .get(row.key(), row.keyOffset(), row.key().length);
+        }
+
+        /** The values of a state's row in the merged schema. */
+        private @Nullable Map<Integer, Object> converted(
+                BranchOverlay state, Ref ref, Optional<Entry> row) {
+            return row.isEmpty()
+                    ? null
+                    : schemas().read(state, ref, row.get().value(), inputs.rows().schema());
+        }
+
+        /**
+         * Whether both ends of a revived edge exist after the merge; if not, that is a conflict.
+         * Edges of a dropped type were not deleted with their nodes, and {@link MergeWriter} checks
+         * only inserted ones.
+         */
+        private boolean checkEnds(EdgeRef edge, RowVersions versions) {
+            for (boolean isSource : List.of(true, false)) {
+                NodeRef end =
+                        inputs.rows()
+                                .endOf(edge.type(), isSource ? edge.from() : edge.to(), isSource);
+                if (!keptEdges.exists(end)) {
+                    if (threeWayMerge.settleWhole(versions, MergePlan.END_LOST)) {
+                        violations.add(
+                                Constraints.endMissing(
+                                        LoadedRow.MERGE_LOCATION, inputs.rows(), edge, isSource));
+                    }
+                    return false;
+                }
+            }
             return true;
         }
-        for (boolean source : List.of(true, false)) {
-            if (!ends.exists(
-                    sides.rows().endOf(edge.type(), source ? edge.from() : edge.to(), source))) {
-                if (threeWayMerge.settleWhole(row, MergePlan.END_LOST)) {
-                    violations.add(
-                            Constraints.endMissing(
-                                    LoadedRow.MERGE_PLACE, sides.rows(), edge, source));
-                }
-                return false;
-            }
-        }
-        return true;
-    }
 
-    private static void copy(
-            ExternalSorter edges,
-            LoadedTypes types,
-            Function<LoadedType, byte[]> prefix,
-            SortedRecords to) {
-        var sorted = new PeekingCursor(edges.sorted());
-        for (LoadedType type : types.edges()) {
-            byte[] head = prefix.apply(type);
-            for (var next = sorted.peek(head); next != null; next = sorted.peek(head)) {
-                to.add(type.type(), next.key(), next.value());
-                sorted.skip();
+        /**
+         * Whether the merged schema would read other values from the stored bytes than the row must
+         * have.
+         */
+        private boolean needsRewrite(
+                Optional<Entry> stored, @Nullable Map<Integer, Object> merged) {
+            return isRewritten
+                    && stored.filter(row -> !type.rows().decode(row.value()).equals(merged))
+                            .isPresent();
+        }
+
+        private void addDecision(
+                LoadedRow row, boolean isStored, @Nullable Map<Integer, Object> merged) {
+            assert isStored || merged != null : "the merge deletes a row that the target lacks";
+            Change.Kind kind =
+                    !isStored
+                            ? Change.Kind.INSERTED
+                            : merged == null ? Change.Kind.DELETED : Change.Kind.UPDATED;
+            byte[] encoded = merged == null ? KEY_ONLY : type.rows().encode(merged);
+            decisions.rows().add(type.type(), row.key(), LoadedRow.value(kind, encoded));
+            if (!(type.type() instanceof EdgeType)) {
+                deletesNodes |= kind == Change.Kind.DELETED;
+            } else if (kind != Change.Kind.UPDATED) {
+                byTarget.add(row.byTarget(), LoadedRow.value(kind, KEY_ONLY));
             }
         }
     }
 
     /**
-     * Revises the decisions about the edges of kept nodes.
+     * The second round.
      *
-     * @param held the nodes of a type that stay because the target branch has added edges to them
+     * @param restoredNodes the nodes of a type that the first round has deleted, and that stay
+     *     because of their edges
      */
-    void keepEdges(LoadedTypes types, KeptEdges edges, Function<LoadedType, PeekingCursor> held) {
-        keepJoins(types, new PeekingCursor(joins.sorted()));
+    void revise(LoadedTypes types, Function<LoadedType, PeekingCursor> restoredNodes) {
+        copyDistinct(markers, types.nodes(), LoadedType::sortPrefix, revisions.rows());
         var edgeTypes = new HashMap<Integer, LoadedType>();
         types.edges().forEach(type -> edgeTypes.put(type.type().number(), type));
-        try (var bySource = new ExternalSorter(limits.folder(), limits.partBytes());
-                var byTarget = new ExternalSorter(limits.folder(), limits.partBytes())) {
+        try (var bySource = newSorter();
+                var byTarget = newSorter()) {
             BiConsumer<EdgeRef, Map<Integer, Object>> keep =
                     (edge, values) -> {
                         LoadedType type = Objects.requireNonNull(edgeTypes.get(edge.type()));
-                        boolean stored = sides.ours().get(space -> space.edge(edge)).isPresent();
-                        byte[] value =
-                                stored && !schemas().isRewritten(edge.type())
-                                        ? BranchOverlay.TOMBSTONE
-                                        : LoadedRow.value(
-                                                stored ? Change.Kind.UPDATED : Change.Kind.INSERTED,
-                                                type.rows().encode(values));
+                        boolean isStored = MergeSides.has(inputs.ours(), edge);
+                        byte[] value = revisionOfKeptEdge(type, isStored, values);
                         var row = LoadedRow.read(type, new KeyedBytes(LoadedRow.key(edge), value));
                         bySource.add(row.key(), value);
-                        byTarget.add(row.byTarget(), stored ? BranchOverlay.TOMBSTONE : value);
-                        step(bySource.count());
+                        byTarget.add(row.byTarget(), isStored ? CANCELLED : value);
+                        reportProgress(bySource.count());
                     };
             for (LoadedType type : types.nodes()) {
                 for (var nodes :
-                        List.of(new PeekingCursor(keptNodes.of(type.type())), held.apply(type))) {
+                        List.of(
+                                new PeekingCursor(keptNodes.of(type.type())),
+                                restoredNodes.apply(type))) {
                     for (var node = nodes.peek(); node != null; node = nodes.peek()) {
-                        edges.of((NodeRef) LoadedRow.read(type, node).ref(), keep);
+                        keptEdges.of((NodeRef) LoadedRow.read(type, node).ref(), keep);
                         nodes.skip();
                     }
                 }
             }
-            copy(bySource, types, LoadedType::head, keptRows);
-            copy(byTarget, types, LoadedType::number, keptTargets);
+            copyDistinct(bySource, types.edges(), LoadedType::sortPrefix, revisions.rows());
+            copyDistinct(byTarget, types.edges(), LoadedType::number, revisions.edgesByTarget());
         }
     }
 
-    private void step(long count) {
-        if (count % STRIDE == 0) {
-            progress.accept(seen);
+    /**
+     * An edge that ours has deleted is inserted again. One that theirs has deleted stays as it is
+     * stored, unless its type is rewritten.
+     */
+    private byte[] revisionOfKeptEdge(
+            LoadedType type, boolean isStored, Map<Integer, Object> values) {
+        if (isStored && !schemas().isRewritten(type.type().number())) {
+            return CANCELLED;
+        }
+        return LoadedRow.value(
+                isStored ? Change.Kind.UPDATED : Change.Kind.INSERTED, type.rows().encode(values));
+    }
+
+    /** Copies the first record of each key. */
+    private static void copyDistinct(
+            ExternalSorter from,
+            List<LoadedType> types,
+            Function<LoadedType, byte[]> prefixes,
+            SortedRecords to) {
+        var sorted = new PeekingCursor(from.sorted());
+        for (LoadedType type : types) {
+            byte[] prefix = prefixes.apply(type);
+            for (var next = sorted.peek(prefix); next != null; next = sorted.peek(prefix)) {
+                to.add(type.type(), next.key(), next.value());
+                sorted.skip();
+            }
+        }
+        assert sorted.peek() == null : "a decision belongs to no type of the merged schema";
+    }
+
+    /** Phases that compare no rows report too, because a report is where a merge is cancelled. */
+    private void reportProgress(long steps) {
+        if (steps % PROGRESS_INTERVAL == 0) {
+            progress.accept(comparedRows);
         }
     }
 
-    private void decide(
-            LoadedType type,
-            PeekingCursor changed,
-            ExternalSorter byTarget,
-            Predicate<RowVersions> hasEnds) {
-        boolean rewrites = schemas().isRewritten(type.type().number());
-        var bases = new IdentityHashMap<BranchOverlay, SortedLookup>();
-        var ours = lookup(sides.ours(), type);
-        var theirs = lookup(sides.theirs(), type);
-        for (var next = changed.peek(type.head()); next != null; next = changed.peek(type.head())) {
-            changed.skip();
-            step(++seen);
-            var row = LoadedRow.read(type, next);
-            Ref ref = row.ref();
-            Optional<Entry> stored = get(ours, row);
-            var versions =
-                    sides.states()
-                            .versions(
-                                    ref,
-                                    sides.base()
-                                            .read(state ->
-                                                    values(
-                                                            state,
-                                                            ref,
-                                                            get(
-                                                                    bases.computeIfAbsent(
-                                                                            state,
-                                                                            key ->
-                                                                                    lookup(
-                                                                                            key,
-                                                                                            type)),
-                                                                    row))),
-                                    values(sides.ours(), ref, stored),
-                                    values(sides.theirs(), ref, get(theirs, row)));
-            Map<Integer, Object> after = threeWayMerge.merge(versions);
-            if (after != null
-                    && stored.isPresent()
-                    && versions.ours() == null
-                    && !hasEnds.test(versions)) {
-                after = null;
-            }
-            if (after != null && KeptEdges.isDeletedOnOneSide(sides.base(), versions)) {
-                keptNodes.add(type.type(), row.key(), BranchOverlay.TOMBSTONE);
-            }
-            if (!Objects.equals(versions.ours(), after)
-                    || (rewrites && isStale(type, stored, after))) {
-                add(row, stored.isPresent(), after, byTarget);
-            }
-        }
-    }
-
-    /** Whether the merged schema would read other values from a stored row than it must have. */
-    private static boolean isStale(
-            LoadedType type, Optional<Entry> stored, @Nullable Map<Integer, Object> after) {
-        return stored.filter(row -> !type.rows().decode(row.value()).equals(after)).isPresent();
-    }
-
-    private static SortedLookup lookup(BranchOverlay branchOverlay, LoadedType type) {
-        return new SortedLookup(branchOverlay, space -> space.rowPrefix(type.type()));
-    }
-
-    private static Optional<Entry> get(SortedLookup lookup, LoadedRow row) {
-        return lookup.get(row.key(), row.begin(), row.key().length);
-    }
-
-    private @Nullable Map<Integer, Object> values(
-            BranchOverlay state, Ref ref, Optional<Entry> row) {
-        return row.isEmpty()
-                ? null
-                : schemas().read(state, ref, row.get().value(), sides.rows().schema());
-    }
-
-    private void add(
-            LoadedRow row,
-            boolean isStored,
-            @Nullable Map<Integer, Object> after,
-            ExternalSorter byTarget) {
-        Change.Kind kind =
-                !isStored
-                        ? Change.Kind.INSERTED
-                        : after == null ? Change.Kind.DELETED : Change.Kind.UPDATED;
-        byte[] stored = after == null ? BranchOverlay.TOMBSTONE : row.type().rows().encode(after);
-        byte[] value = LoadedRow.value(kind, stored);
-        rows.add(row.type().type(), row.key(), value);
-        if (row.type().type() instanceof EdgeType) {
-            if (kind != Change.Kind.UPDATED) {
-                byTarget.add(row.byTarget(), LoadedRow.value(kind, BranchOverlay.TOMBSTONE));
-            }
-        } else {
-            deletesNodes |= kind == Change.Kind.DELETED;
-        }
-    }
-
-    /** Whether the merge deletes nodes. */
+    /** Whether the first round deletes nodes. */
     boolean deletesNodes() {
         return deletesNodes;
     }
 
-    /** The merged rows of the type, in the form that {@link LoadedRow} reads. */
+    /** The changed rows of the type in key order, in the form that {@link LoadedRow} reads. */
     Iterator<KeyedBytes> of(LoadedType type) {
-        return new Revised(rows.of(type.type()), keptRows.of(type.type()));
+        return new Revised(decisions.rows().of(type.type()), revisions.rows().of(type.type()));
     }
 
     /** The inserted and deleted edges of the type, ordered by target. */
     Iterator<KeyedBytes> byTarget(LoadedType type) {
-        return new Revised(targets.of(type.type()), keptTargets.of(type.type()));
+        return new Revised(
+                decisions.edgesByTarget().of(type.type()),
+                revisions.edgesByTarget().of(type.type()));
     }
 
     /** Merges sorted decisions with their sorted revisions. */
@@ -357,7 +411,7 @@ final class MergeDecisions implements AutoCloseable {
                     return decision;
                 }
                 revisions.skip();
-                if (revision.value().length > 0) {
+                if (!Arrays.equals(revision.value(), CANCELLED)) {
                     return revision;
                 }
             }
@@ -381,12 +435,10 @@ final class MergeDecisions implements AutoCloseable {
 
     @Override
     public void close() {
-        try (rows;
-                keptNodes;
-                keptRows;
-                keptTargets;
-                joins) {
-            targets.close();
+        try (decisions;
+                revisions;
+                keptNodes) {
+            markers.close();
         }
     }
 }

@@ -63,7 +63,7 @@ abstract class MergeInputs implements AutoCloseable {
                             .orElse(now);
             ours = BranchOverlay.of(graphContext, record, then, this::past);
             into = ours.recordOf(graphContext.id(), record);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             close();
             throw e;
         }

@@ -23,8 +23,22 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the changes of one branch to a change set of the other. It reads only changed keys,
- * whatever the size of the graph.
+ * Stages the result of a small merge or revert in the change set of its transaction. It reads only
+ * the changed keys and the edges of deleted nodes, whatever the size of the graph.
+ *
+ * <p>{@link ThreeWayMerge} sees one row at a time, but edges need their nodes. So {@link #apply}
+ * has three steps:
+ *
+ * <ol>
+ *   <li>Each changed row is merged.
+ *   <li>A deleted node that still has edges is a conflict: the node stays, or these edges are
+ *       deleted.
+ *   <li>A new edge without one of its ends is a conflict, and a node that stays against a deletion
+ *       keeps its edges ({@link KeptEdges}).
+ * </ol>
+ *
+ * <p>A large merge must reach the same result with {@link MergeDecisions}, {@link
+ * DeletedNodeConflicts} and {@link MergeWriter}; {@code MergeEquivalenceTest} compares the two.
  */
 public final class MergePlan {
 
@@ -47,9 +61,9 @@ public final class MergePlan {
     private final List<StagedEntity> differing = new ArrayList<>();
 
     /** The rows of the other branch, if the target has not moved since the base. */
-    private final Map<Ref, @Nullable Map<Integer, Object>> offered = new HashMap<>();
+    private final Map<Ref, @Nullable Map<Integer, Object>> theirRows = new HashMap<>();
 
-    private long room;
+    private long bytesLeft;
 
     MergePlan(
             MergeSides sides,
@@ -68,7 +82,7 @@ public final class MergePlan {
         this.rowMapper = sides.rows();
         this.schemas = sides.schemas();
         this.threeWayMerge = threeWayMerge;
-        room = bytesMax;
+        bytesLeft = bytesMax;
     }
 
     /** The changes do not fit into one transaction. */
@@ -88,50 +102,57 @@ public final class MergePlan {
         if (schemas.readsWholeTypes()) {
             throw new TooLarge();
         }
-        var joins = new LinkedHashSet<NodeRef>();
-        threeWayMerge.onJoin(joins::add);
+        var markers = new LinkedHashSet<NodeRef>();
+        threeWayMerge.onJoin(markers::add);
         for (Ref ref : changed) {
-            if (rowMapper.schema().find(ref.type()).isEmpty()) {
-                continue;
-            }
-            take(Sizes.of(ref.tuple()));
-            StagedEntity entry = ours.take(ref, LoadedRow.MERGE_PLACE);
-            take(Sizes.of(entry.before()));
-            Map<Integer, Object> their = read(theirs, ref);
-            if (!Objects.equals(entry.before(), their)) {
-                differing.add(entry);
-            }
-            if (isUnmoved) {
-                offered.put(ref, their);
-            }
-            Map<Integer, Object> before =
-                    isUnmoved
-                            ? entry.before()
-                            : base.read(branchOverlay -> read(branchOverlay, ref));
-            var row = sides.versions(ref, before, entry.before(), their);
-            versions.put(ref, row);
-            changeSet.set(entry, threeWayMerge.merge(row));
-        }
-        var goneWithEdges = new ArrayList<NodeRef>();
-        for (StagedEntity entry : List.copyOf(changeSet.all())) {
-            if (entry.isGone() && entry.ref() instanceof NodeRef node && !canDelete(entry, node)) {
-                goneWithEdges.add(node);
+            if (rowMapper.schema().find(ref.type()).isPresent()) {
+                mergeRow(ref, isUnmoved);
             }
         }
-        goneWithEdges.forEach(this::removeEdges);
+        resolveDeletedNodes();
         for (RowVersions row : versions.values()) {
             if (row.ref() instanceof EdgeRef edge) {
-                addition(row, edge);
+                checkEnds(row, edge);
             } else if (row.ref() instanceof NodeRef node
                     && KeptEdges.isDeletedOnOneSide(base, row)
                     && ours.exists(node)) {
                 keptEdges.of(node, this::keep);
             }
         }
-        for (NodeRef join : joins) {
-            take(Sizes.of(join.tuple()));
-            changeSet.set(ours.take(join, LoadedRow.MERGE_PLACE), Incarnations.row(join));
+        for (NodeRef marker : markers) {
+            charge(Sizes.of(marker.tuple()));
+            changeSet.set(ours.take(marker, LoadedRow.MERGE_LOCATION), Incarnations.row(marker));
         }
+    }
+
+    private void mergeRow(Ref ref, boolean isUnmoved) {
+        charge(Sizes.of(ref.tuple()));
+        StagedEntity entry = ours.take(ref, LoadedRow.MERGE_LOCATION);
+        charge(Sizes.of(entry.before()));
+        Map<Integer, Object> their = read(theirs, ref);
+        if (!Objects.equals(entry.before(), their)) {
+            differing.add(entry);
+        }
+        if (isUnmoved) {
+            theirRows.put(ref, their);
+        }
+        Map<Integer, Object> common =
+                isUnmoved ? entry.before() : base.read(state -> read(state, ref));
+        var row = sides.versions(ref, common, entry.before(), their);
+        versions.put(ref, row);
+        changeSet.set(entry, threeWayMerge.merge(row));
+    }
+
+    private void resolveDeletedNodes() {
+        var cascading = new ArrayList<NodeRef>();
+        for (StagedEntity entry : List.copyOf(changeSet.all())) {
+            if (entry.isGone()
+                    && entry.ref() instanceof NodeRef node
+                    && resolveDeletion(entry, node) == Deletion.CASCADES) {
+                cascading.add(node);
+            }
+        }
+        cascading.forEach(this::removeEdges);
     }
 
     /**
@@ -147,51 +168,57 @@ public final class MergePlan {
         return changeSet.all().stream()
                 .allMatch(entry ->
                         Objects.equals(
-                                entry.after(), offered.getOrDefault(entry.ref(), entry.before())));
+                                entry.after(),
+                                theirRows.getOrDefault(entry.ref(), entry.before())));
     }
 
     private void keep(EdgeRef edge, Map<Integer, Object> values) {
-        take(Sizes.of(edge.tuple()) + rowMapper.encode(edge, values).length);
-        changeSet.set(ours.take(edge, LoadedRow.MERGE_PLACE), values);
+        charge(Sizes.of(edge.tuple()) + rowMapper.encode(edge, values).length);
+        changeSet.set(ours.take(edge, LoadedRow.MERGE_LOCATION), values);
     }
 
     private @Nullable Map<Integer, Object> read(BranchOverlay branchOverlay, Ref ref) {
         return branchOverlay
                 .get(space -> space.row(ref))
                 .map(entry -> {
-                    take(entry.value().length);
+                    charge(entry.value().length);
                     return schemas.read(branchOverlay, ref, entry.value(), rowMapper.schema());
                 })
                 .orElse(null);
     }
 
-    private void take(long bytes) {
-        room -= bytes;
-        if (room < 0) {
+    private void charge(long bytes) {
+        bytesLeft -= bytes;
+        if (bytesLeft < 0) {
             throw new TooLarge();
         }
         memory.accept(bytes);
     }
 
-    /**
-     * Decides whether a deleted node can be deleted here, where edges may have been added that the
-     * other branch does not have. Without a resolution for the other side, the node stays.
-     *
-     * @return whether the node has no such edges, or stays
-     */
-    private boolean canDelete(StagedEntity node, NodeRef ref) {
+    /** What becomes of the deletion of a node. */
+    private enum Deletion {
+        /** No edge remains at the node. */
+        STANDS,
+        /** The resolution {@code theirs} deletes the remaining edges too. */
+        CASCADES,
+        /** The node stays for its remaining edges. */
+        UNDONE
+    }
+
+    /** Looks for edges that ours has added to a deleted node, and settles that conflict. */
+    private Deletion resolveDeletion(StagedEntity node, NodeRef ref) {
         RowVersions row = versions.get(ref);
         for (EdgeRef edge : ours.edgesOf(ref)) {
-            StagedEntity entry = ours.take(edge, LoadedRow.MERGE_PLACE);
+            StagedEntity entry = ours.take(edge, LoadedRow.MERGE_LOCATION);
             if (entry.after() != null && row != null) {
                 if (threeWayMerge.settleWhole(row, heldBy(rowMapper, edge))) {
-                    return false;
+                    return Deletion.CASCADES;
                 }
                 changeSet.set(node, node.before());
-                return true;
+                return Deletion.UNDONE;
             }
         }
-        return true;
+        return Deletion.STANDS;
     }
 
     /** The reason of a conflict: a node that was deleted there has edges here. */
@@ -202,13 +229,13 @@ public final class MergePlan {
     /** Deletes edges after all nodes are decided, so that the order of nodes does not matter. */
     private void removeEdges(NodeRef node) {
         for (EdgeRef edge : ours.edgesOf(node)) {
-            changeSet.set(ours.take(edge, LoadedRow.MERGE_PLACE), null);
+            changeSet.set(ours.take(edge, LoadedRow.MERGE_LOCATION), null);
         }
     }
 
     /** Checks the ends of an edge that is added, because a node may have been deleted here. */
-    private void addition(RowVersions row, EdgeRef edge) {
-        StagedEntity entry = ours.take(edge, LoadedRow.MERGE_PLACE);
+    private void checkEnds(RowVersions row, EdgeRef edge) {
+        StagedEntity entry = ours.take(edge, LoadedRow.MERGE_LOCATION);
         if (entry.isNew()
                 && !(ours.exists(changeSet.from(edge)) && ours.exists(changeSet.to(edge)))) {
             if (!threeWayMerge.settleWhole(row, END_LOST)) {

@@ -33,14 +33,29 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks and writes the result of a large merge: nodes, edges by source, edges by target, then
- * unique values. All inputs are sorted, so memory does not depend on their number.
+ * Checks the constraints on the result of a large merge, and passes it to a {@link BulkLoadSink}.
+ *
+ * <p>It is the counterpart of a load's {@code LoadWriter}, with one difference: an inserted edge
+ * whose end is missing is a conflict, which the resolution {@code ours} settles by omitting the
+ * edge. Both ends must therefore be known before the edge is written, which takes one more pass:
+ *
+ * <ol>
+ *   <li>Nodes, without the deletions that {@link DeletedNodeConflicts} has taken back.
+ *   <li>Inserted edges by target, only to find those whose target is missing.
+ *   <li>Edges by source ({@link BySource}). Where this departs from {@link MergeDecisions}, by
+ *       omitting an edge or deleting it with its node, it records a <i>correction</i>.
+ *   <li>The index of incoming edges, from the decisions and their corrections ({@link ByTarget}).
+ *   <li>Degrees and unique values, including the rules that are new to the target branch.
+ * </ol>
+ *
+ * <p>All inputs are sorted, so memory does not depend on their number. Conflicts and violations
+ * stop nothing; the caller does not publish such a result.
  */
 final class MergeWriter implements AutoCloseable {
-    private static final int STRIDE = 10_000;
+    private static final int PROGRESS_INTERVAL = 10_000;
     private static final byte[] NOTHING = {};
 
-    private final MergeInputs sides;
+    private final MergeInputs inputs;
     private final ThreeWayMerge threeWayMerge;
     private final MergeDecisions decisions;
     private final DeletedNodeConflicts deletedNodeConflicts;
@@ -48,16 +63,19 @@ final class MergeWriter implements AutoCloseable {
     private final Violations violations;
     private final LongConsumer progress;
     private final LoadedNodes nodes;
-    private final ExternalSorter missing;
+    private final ExternalSorter missingTargets;
+
+    /** Edges by target. An empty value cancels the decision with its key. */
     private final ExternalSorter corrections;
+
     private final BulkUniqueCheck uniques;
     private final BulkCardinalityCheck degrees;
-    private final IndexedRowWriter puts;
+    private final IndexedRowWriter rowWriter;
     private long written;
 
-    /** The state of a merge. */
+    /** What the earlier steps of a large merge have decided. */
     record Decided(
-            MergeInputs sides,
+            MergeInputs inputs,
             ThreeWayMerge threeWay,
             MergeDecisions decisions,
             DeletedNodeConflicts deletedNodeConflicts) {}
@@ -68,20 +86,22 @@ final class MergeWriter implements AutoCloseable {
             LoadRequest.Limits limits,
             Violations violations,
             LongConsumer progress) {
-        sides = decided.sides();
+        inputs = decided.inputs();
         threeWayMerge = decided.threeWay();
         decisions = decided.decisions();
         deletedNodeConflicts = decided.deletedNodeConflicts();
         this.target = target;
         this.violations = violations;
         this.progress = progress;
-        RowMapper rows = sides.states().rows();
+        RowMapper rows = inputs.states().rows();
         nodes = new LoadedNodes(limits.folder());
-        missing = new ExternalSorter(limits.folder(), limits.partBytes());
+        missingTargets = new ExternalSorter(limits.folder(), limits.partBytes());
         corrections = new ExternalSorter(limits.folder(), limits.partBytes());
-        uniques = new BulkUniqueCheck(sides.ours(), rows, limits, violations);
-        degrees = new BulkCardinalityCheck(sides.ours(), rows, limits, violations::add);
-        puts = new IndexedRowWriter(target, sides.ours(), uniques, rows.pending(), violations::add);
+        uniques = new BulkUniqueCheck(inputs.ours(), rows, limits, violations);
+        degrees = new BulkCardinalityCheck(inputs.ours(), rows, limits, violations::add);
+        rowWriter =
+                new IndexedRowWriter(
+                        target, inputs.ours(), uniques, rows.pending(), violations::add);
     }
 
     void write(LoadedTypes types) {
@@ -91,16 +111,18 @@ final class MergeWriter implements AutoCloseable {
         for (LoadedType type : types.edges()) {
             findMissingTargets(type);
         }
-        var removed = deletedNodeConflicts.removed();
-        var lost = new PeekingCursor(missing.sorted());
+        var cascaded = deletedNodeConflicts.cascadedEdges();
+        var withoutTarget = new PeekingCursor(missingTargets.sorted());
         for (LoadedType type : types.edges()) {
-            new BySource(type, removed, lost).write();
+            new BySource(type, cascaded, withoutTarget).write();
         }
+        assert cascaded.peek() == null : "an edge of a deleted node was not deleted";
         var corrected = new PeekingCursor(corrections.sorted());
         for (LoadedType type : types.edges()) {
             new ByTarget(type, corrected).write();
         }
-        MergeSchemas schemas = sides.states().schemas();
+        assert corrected.peek() == null : "the index of incoming edges lacks a correction";
+        MergeSchemas schemas = inputs.states().schemas();
         schemas.limits().forEach(limit -> degrees.addAll(limit, nodes));
         for (LoadedType type : types.all()) {
             schemas.rebuilt(type.type().number())
@@ -112,7 +134,7 @@ final class MergeWriter implements AutoCloseable {
     }
 
     private void writeNodes(LoadedType type) {
-        PeekingCursor restored = deletedNodeConflicts.restored(type);
+        PeekingCursor restored = deletedNodeConflicts.restoredNodes(type);
         Iterator<KeyedBytes> decided = decisions.of(type);
         while (decided.hasNext()) {
             KeyedBytes next = decided.next();
@@ -126,18 +148,20 @@ final class MergeWriter implements AutoCloseable {
     }
 
     private void put(LoadedRow row) {
-        if (++written % STRIDE == 0) {
+        if (++written % PROGRESS_INTERVAL == 0) {
             progress.accept(written);
         }
         TypeRowCodec type = row.type().rows();
-        if (puts.isPlain(type)) {
-            puts.plain(row, row.kind());
+        if (rowWriter.isPlain(type)) {
+            rowWriter.plain(row, row.kind());
             return;
         }
         Optional<Entry> before = row.before();
+        assert before.isEmpty() == (row.kind() == Change.Kind.INSERTED)
+                : "a row is " + row.kind() + ", which does not fit the target branch";
         Map<Integer, Object> after =
                 row.kind() == Change.Kind.DELETED ? null : type.decode(row.row());
-        puts.derived(
+        rowWriter.derived(
                 row,
                 row.kind(),
                 before.isEmpty() ? null : type.decode(before.get().value()),
@@ -151,39 +175,35 @@ final class MergeWriter implements AutoCloseable {
         while (decided.hasNext()) {
             KeyedBytes next = decided.next();
             if (LoadedRow.kind(next.value()) == Change.Kind.INSERTED
-                    && !check.exists(end(next.key(), type.number().length))) {
-                missing.add(LoadedRow.key(LoadedRow.edgeByTarget(next.key())), NOTHING);
+                    && !check.exists(LoadedRow.nodeKeyAt(next.key(), type.number().length))) {
+                missingTargets.add(LoadedRow.key(LoadedRow.edgeByTarget(next.key())), NOTHING);
             }
         }
     }
 
     private EndpointCheck ends(LoadedType type, boolean outgoing) {
-        return new EndpointCheck(sides.ours(), ((EdgeType) type.type()).end(outgoing), nodes);
+        return new EndpointCheck(inputs.ours(), ((EdgeType) type.type()).end(outgoing), nodes);
     }
 
-    private void count(LoadedType type, boolean outgoing, byte[] node, Tally tally) {
+    private void addDegreeChange(
+            LoadedType type, boolean outgoing, byte[] node, DegreeChange degree) {
         degrees.add(
                 (EdgeType) type.type(),
                 outgoing,
                 node,
-                tally.fresh,
-                tally.deleted,
-                LoadedRow.mergePlace());
-    }
-
-    /** The key of the node at the position. */
-    private static byte[] end(byte[] key, int begin) {
-        return Arrays.copyOfRange(key, begin + 1, Tuple.end(key, begin) - 1);
+                degree.inserted,
+                degree.deleted,
+                LoadedRow.mergeLocation());
     }
 
     /** The number of inserted and deleted edges of one end. */
-    private static final class Tally {
-        private long fresh;
+    private static final class DegreeChange {
+        private long inserted;
         private long deleted;
 
         void add(Change.Kind kind) {
             switch (kind) {
-                case INSERTED -> fresh++;
+                case INSERTED -> inserted++;
                 case DELETED -> deleted++;
                 case UPDATED -> {}
             }
@@ -194,14 +214,14 @@ final class MergeWriter implements AutoCloseable {
     private final class BySource {
         private final LoadedType type;
         private final PeekingCursor decided;
-        private final PeekingCursor removed;
-        private final PeekingCursor lost;
+        private final PeekingCursor cascaded;
+        private final PeekingCursor withoutTarget;
         private final EndpointCheck check;
 
-        BySource(LoadedType type, PeekingCursor removed, PeekingCursor lost) {
+        BySource(LoadedType type, PeekingCursor cascaded, PeekingCursor withoutTarget) {
             this.type = type;
-            this.removed = removed;
-            this.lost = lost;
+            this.cascaded = cascaded;
+            this.withoutTarget = withoutTarget;
             decided = new PeekingCursor(decisions.of(type));
             check = ends(type, true);
         }
@@ -212,58 +232,62 @@ final class MergeWriter implements AutoCloseable {
                 LoadedRow first = next;
                 byte[] from = first.from();
                 boolean exists = check.exists(from);
-                var tally = new Tally();
-                while (next != null && first.leavesWhere(next)) {
-                    take(exists).ifPresent(tally::add);
+                var degree = new DegreeChange();
+                while (next != null && first.hasSourceOf(next)) {
+                    take(exists).ifPresent(degree::add);
                     next = peek();
                 }
                 if (exists) {
-                    count(type, true, from, tally);
+                    addDegreeChange(type, true, from, degree);
                 }
             }
         }
 
         private @Nullable LoadedRow peek() {
             KeyedBytes edge = decided.peek();
-            KeyedBytes going = removed.peek(type.head());
-            if (going != null
-                    && (edge == null || Arrays.compareUnsigned(going.key(), edge.key()) < 0)) {
-                edge = going;
+            KeyedBytes cascade = cascaded.peek(type.sortPrefix());
+            if (cascade != null
+                    && (edge == null || Arrays.compareUnsigned(cascade.key(), edge.key()) < 0)) {
+                edge = cascade;
             }
             return edge == null ? null : LoadedRow.read(type, edge);
         }
 
-        /** The result of the merge for the next edge. */
-        private Optional<Change.Kind> take(boolean exists) {
+        /** Writes the next edge, and returns its change; empty if it is omitted. */
+        private Optional<Change.Kind> take(boolean hasSource) {
             KeyedBytes edge = decided.peek();
-            KeyedBytes going = removed.peek(type.head());
+            KeyedBytes cascade = cascaded.peek(type.sortPrefix());
             int order =
                     edge == null
                             ? 1
-                            : going == null ? -1 : Arrays.compareUnsigned(edge.key(), going.key());
+                            : cascade == null
+                                    ? -1
+                                    : Arrays.compareUnsigned(edge.key(), cascade.key());
             if (order <= 0) {
                 decided.skip();
             }
             if (order >= 0) {
-                removed.skip();
+                cascaded.skip();
             }
             if (edge == null || order > 0) {
-                return going == null ? Optional.empty() : remove(going.key());
+                return cascade == null ? Optional.empty() : deleteWithNode(cascade.key());
             }
             var row = LoadedRow.read(type, edge);
-            boolean comes = row.kind() == Change.Kind.INSERTED;
+            boolean isInserted = row.kind() == Change.Kind.INSERTED;
             if (order == 0) {
-                return comes ? leaveOut(row) : remove(edge.key());
+                return isInserted ? omit(row) : deleteWithNode(edge.key());
             }
-            boolean targetLost = comes && lost.has(edge.key());
-            if (comes && (!exists || targetLost) && !comesAnyhow(row, exists, !targetLost)) {
-                return leaveOut(row);
+            boolean lacksTarget = isInserted && withoutTarget.has(edge.key());
+            if (isInserted
+                    && (!hasSource || lacksTarget)
+                    && !isForcedByResolution(row, hasSource, !lacksTarget)) {
+                return omit(row);
             }
             put(row);
             return Optional.of(row.kind());
         }
 
-        private Optional<Change.Kind> remove(byte[] key) {
+        private Optional<Change.Kind> deleteWithNode(byte[] key) {
             byte[] value = LoadedRow.value(Change.Kind.DELETED, NOTHING);
             var row = LoadedRow.read(type, new KeyedBytes(key, value));
             corrections.add(row.byTarget(), value);
@@ -271,28 +295,32 @@ final class MergeWriter implements AutoCloseable {
             return Optional.of(Change.Kind.DELETED);
         }
 
-        private Optional<Change.Kind> leaveOut(LoadedRow row) {
+        private Optional<Change.Kind> omit(LoadedRow row) {
             corrections.add(row.byTarget(), NOTHING);
             return Optional.empty();
         }
 
-        private boolean comesAnyhow(LoadedRow row, boolean source, boolean target) {
+        /**
+         * Settles the conflict of an edge that lacks an end. The resolution {@code theirs} asks for
+         * the edge, which is a violation.
+         */
+        private boolean isForcedByResolution(LoadedRow row, boolean hasSource, boolean hasTarget) {
             var edge = (EdgeRef) row.ref();
-            if (!threeWayMerge.settleWhole(sides.states().versions(edge), MergePlan.END_LOST)) {
+            if (!threeWayMerge.settleWhole(inputs.states().versions(edge), MergePlan.END_LOST)) {
                 return false;
             }
-            if (!source) {
-                refuse(edge, true);
+            if (!hasSource) {
+                reportMissingEnd(edge, true);
             }
-            if (!target) {
-                refuse(edge, false);
+            if (!hasTarget) {
+                reportMissingEnd(edge, false);
             }
             return true;
         }
 
-        private void refuse(EdgeRef edge, boolean source) {
+        private void reportMissingEnd(EdgeRef edge, boolean source) {
             violations.add(
-                    Constraints.endMissing(LoadedRow.MERGE_PLACE, sides.rows(), edge, source));
+                    Constraints.endMissing(LoadedRow.MERGE_LOCATION, inputs.rows(), edge, source));
         }
     }
 
@@ -302,7 +330,7 @@ final class MergeWriter implements AutoCloseable {
         private final PeekingCursor decided;
         private final PeekingCursor corrected;
         private final EndpointCheck check;
-        private final Key prefix = sides.ours().space().incomingPrefix();
+        private final Key prefix = inputs.ours().space().incomingPrefix();
 
         ByTarget(LoadedType type, PeekingCursor corrected) {
             this.type = type;
@@ -312,19 +340,19 @@ final class MergeWriter implements AutoCloseable {
         }
 
         void write() {
-            int begin = type.number().length;
+            int targetOffset = type.number().length;
             byte[] next = peek();
             while (next != null) {
-                byte[] to = end(next, begin);
-                byte[] head = Arrays.copyOf(next, Tuple.end(next, begin));
+                byte[] to = LoadedRow.nodeKeyAt(next, targetOffset);
+                byte[] head = Arrays.copyOf(next, Tuple.end(next, targetOffset));
                 boolean exists = check.exists(to);
-                var tally = new Tally();
+                var degree = new DegreeChange();
                 while (next != null && PeekingCursor.begins(next, head)) {
-                    take(next).ifPresent(tally::add);
+                    take(next).ifPresent(degree::add);
                     next = peek();
                 }
                 if (exists) {
-                    count(type, false, to, tally);
+                    addDegreeChange(type, false, to, degree);
                 }
             }
         }
@@ -367,7 +395,7 @@ final class MergeWriter implements AutoCloseable {
     @Override
     public void close() {
         try (nodes;
-                missing;
+                missingTargets;
                 degrees;
                 corrections) {
             uniques.close();

@@ -366,6 +366,8 @@ public final class Merger {
         }
 
         Counts write() {
+            assert threeWayMerge.conflicts().total() == 0 && violations.isEmpty()
+                    : "a merge with conflicts or violations is committed";
             return commit().write(source.record(tx, into, keepsRows), true);
         }
     }

@@ -36,7 +36,7 @@ final class ReversionInputs extends MergeInputs {
             schema =
                     SchemaMerge.reverted(
                             now(), graphContext, into(), earlier.schemaVersion(into()));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             close();
             throw e;
         }

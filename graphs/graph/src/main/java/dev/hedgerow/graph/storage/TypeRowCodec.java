@@ -174,9 +174,9 @@ public final class TypeRowCodec {
      * What a complete row of an open graph violates. A part of a row does not tell which rules
      * apply.
      */
-    public List<Violation> violations(@Nullable Map<Integer, Object> values, String place) {
+    public List<Violation> violations(@Nullable Map<Integer, Object> values, String prefix) {
         return values != null && isOpen()
-                ? OpenRow.of(values).violations(constraints, place)
+                ? OpenRow.of(values).violations(constraints, prefix)
                 : List.of();
     }
 
@@ -273,28 +273,29 @@ public final class TypeRowCodec {
     }
 
     /** The entry in the index; empty if the row does not exist. */
-    public Optional<Tuple> place(
+    public Optional<Tuple> indexEntry(
             Constraint.Index index, Ref ref, @Nullable Map<Integer, Object> values) {
         return values == null
                 ? Optional.empty()
-                : Optional.of(placesOf(index, ref, values).with((Object) ref.tuple()));
+                : Optional.of(indexPrefix(index, ref, values).with((Object) ref.tuple()));
     }
 
     /**
-     * The index entries of all rows with these values. Edges also share the ends of the columns.
+     * The prefix of the index entries of all rows with these values. Edges also share the ends of
+     * the columns.
      */
-    public Tuple placesOf(
+    public Tuple indexPrefix(
             Constraint.Index index,
             @Nullable Ref ref,
             Map<Integer, ? extends @Nullable Object> values) {
-        Tuple place = Tuple.of(index.number());
+        Tuple prefix = Tuple.of(index.number());
         Constraint.Columns columns = index.columns();
         if (ref instanceof Ref.EdgeRef edge) {
-            place = columns.source() ? place.with((Object) edge.from()) : place;
-            place = columns.target() ? place.with((Object) edge.to()) : place;
+            prefix = columns.source() ? prefix.with((Object) edge.from()) : prefix;
+            prefix = columns.target() ? prefix.with((Object) edge.to()) : prefix;
         }
         var held = new ArrayList<@Nullable Object>();
         columns.properties().forEach(number -> held.add(values.get(number)));
-        return place.with(KeyCodec.index(held));
+        return prefix.with(KeyCodec.index(held));
     }
 }

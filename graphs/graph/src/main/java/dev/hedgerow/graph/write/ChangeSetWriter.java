@@ -83,8 +83,8 @@ final class ChangeSetWriter {
         Ref ref = entry.ref();
         TypeRowCodec type = rowMapper.of(ref);
         for (Constraint.Index index : type.indexes()) {
-            Optional<Tuple> before = type.place(index, ref, entry.before());
-            Optional<Tuple> after = type.place(index, ref, entry.after());
+            Optional<Tuple> before = type.indexEntry(index, ref, entry.before());
+            Optional<Tuple> after = type.indexEntry(index, ref, entry.after());
             if (!before.equals(after)) {
                 before.ifPresent(place ->
                         remove(tx, branchOverlay, branchOverlay.space().index(ref.type(), place)));

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The positions of a load's rows in their files. Each row carries its position through two sorts,
- * so that of a batch's row is a file number and a line, and becomes text only for a violation.
- * Other positions are UTF-8, which never has the byte that begins such a pair.
+ * Encodes where in the input a row of a load comes from. Each row carries its location through two
+ * sorts, so that of a batch's row is a file number and a line, and becomes text only for a
+ * violation. Other locations are UTF-8, which never has the byte that begins such a pair.
  */
-final class Places {
+final class SourceLocations {
     private static final byte NUMBERED = (byte) 0xff;
     private static final int FILE = 1;
     private static final int LINE = FILE + Integer.BYTES;
