@@ -19,6 +19,8 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The protocol of the DynamoDB API: targets, content types, headers and errors. */
 @Timeout(300)
@@ -267,8 +269,9 @@ final class PortTest {
                 .hasMessageContaining("--dynamodb-port");
     }
 
-    @Test
-    void unexpectedExceptionIsAnInternalServerError() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unexpectedExceptionIsAnInternalServerError(boolean failsAssertion) throws IOException {
         var settings =
                 new DynamoDbServer.Settings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -278,6 +281,7 @@ final class PortTest {
                         DynamoDbServer.start(
                                 settings,
                                 (_, _, _) -> {
+                                    assert !failsAssertion : "on purpose";
                                     throw new IllegalStateException("on purpose");
                                 },
                                 Environment.system(),

@@ -104,7 +104,7 @@ public final class RequestProcessor {
                     });
         } catch (RequestRejected requestRejected) {
             callback.accept(refused(type.get(), requestRejected));
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        } catch (RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError e) {
             callback.accept(unexpected(type.get(), e));
         }
     }
@@ -166,7 +166,7 @@ public final class RequestProcessor {
             return answered(request, type.get());
         } catch (RequestRejected requestRejected) {
             return refused(type.get(), requestRejected);
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+        } catch (RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError e) {
             return unexpected(type.get(), e);
         }
     }

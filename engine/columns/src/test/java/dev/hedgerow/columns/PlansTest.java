@@ -2,6 +2,7 @@ package dev.hedgerow.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -315,6 +317,45 @@ class PlansTest {
             Thread.onSpinWait();
         }
         assertThat(cpus.started()).isPositive();
+    }
+
+    /** An account whose helpers fail in their first morsel, and end as their threads would. */
+    private static final class FailingHelpers implements ResourceAccount {
+        private final boolean isHelper;
+
+        FailingHelpers(boolean isHelper) {
+            this.isHelper = isHelper;
+        }
+
+        @Override
+        public void reserve(long bytes) {}
+
+        @Override
+        public void release(long bytes) {}
+
+        @Override
+        public void checkpoint() {
+            assert !isHelper : "on purpose";
+        }
+
+        @Override
+        public boolean fork(Consumer<ResourceAccount> helper) {
+            var _ = catchThrowable(() -> helper.accept(new FailingHelpers(true)));
+            return true;
+        }
+    }
+
+    @Test
+    void failedAssertionOfAHelperEndsTheQueryBeforeItsDeadline() {
+        var limits =
+                new QueryLimits(
+                        Duration.ofSeconds(20),
+                        64 << 20,
+                        new Cancellation(),
+                        new FailingHelpers(false));
+        var query = cypher.prepare(TWO_HOPS + "RETURN a.id, c.mail", data);
+        assertThatThrownBy(() -> query.run(data, PARAMETERS, limits, _ -> true))
+                .hasRootCauseMessage("on purpose");
     }
 
     private List<Long> estimates(String query) {

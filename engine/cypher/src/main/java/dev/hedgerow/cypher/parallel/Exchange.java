@@ -248,6 +248,9 @@ public record Exchange(MorselScan scan, QueryPlan lane, int rows) implements Ste
                 }
             } catch (RuntimeException e) {
                 failure = e;
+            } catch (AssertionError e) {
+                // the query would otherwise wait for this morsel until its deadline
+                failure = new IllegalStateException("an assertion failed in a helper", e);
             } catch (StackOverflowError _) {
                 failure =
                         CypherError.UNSUPPORTED.of(

@@ -127,8 +127,11 @@ public final class RequestOperation {
             T result = work.apply(this);
             end(result);
             return result;
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException e) {
             fail(e instanceof HedgerowException known ? known.failure() : Failure.INPUT_OUTPUT);
+            throw e;
+        } catch (Error e) {
+            fail(Failure.INTERNAL);
             throw e;
         }
     }

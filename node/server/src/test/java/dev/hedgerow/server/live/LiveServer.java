@@ -212,6 +212,11 @@ public final class LiveServer implements AutoCloseable {
         this(folder, limits, quotas, ALONE);
     }
 
+    /** A node with another clock, other threads or other random numbers. */
+    public LiveServer(Path folder, Environment machine) throws IOException {
+        this(folder, Limits.DEFAULT, Quotas.DEFAULT, ALONE, machine);
+    }
+
     private LiveServer(Path folder, Limits limits, Quotas quotas, Mode mode) throws IOException {
         this(folder, limits, quotas, mode, Environment.system());
     }
