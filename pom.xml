@@ -39,6 +39,7 @@
     <module>features/api</module>
     <module>features/core</module>
     <module>features/reviews</module>
+    <module>features/releases</module>
     <module>features/memory</module>
     <module>features/uploads</module>
     <module>features/sources</module>
@@ -228,6 +229,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>releases</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>uploads</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId><version>${project.version}</version></dependency>

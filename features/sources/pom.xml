@@ -24,5 +24,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>releases</artifactId></dependency>
   </dependencies>
 </project>

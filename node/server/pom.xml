@@ -31,6 +31,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>releases</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>memory</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>uploads</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId></dependency>

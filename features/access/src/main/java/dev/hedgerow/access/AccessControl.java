@@ -3,7 +3,7 @@ package dev.hedgerow.access;
 import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package dev.hedgerow.access;
 
-import dev.hedgerow.core.AccessLevel;
-import dev.hedgerow.core.AccessToken;
-import dev.hedgerow.core.AccessTokens;
-import dev.hedgerow.core.AuditLog;
-import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Sessions;
-import dev.hedgerow.core.Users;
-import dev.hedgerow.core.Users.User;
+import dev.hedgerow.core.access.AccessLevel;
+import dev.hedgerow.core.access.AccessToken;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.AuditLog;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Sessions;
+import dev.hedgerow.core.access.Users;
+import dev.hedgerow.core.access.Users.User;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;

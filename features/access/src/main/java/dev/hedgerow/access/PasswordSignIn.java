@@ -1,9 +1,9 @@
 package dev.hedgerow.access;
 
-import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.SignIns;
-import dev.hedgerow.core.Users.User;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.SignIns;
+import dev.hedgerow.core.access.Users.User;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;

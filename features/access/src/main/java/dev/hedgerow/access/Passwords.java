@@ -1,7 +1,7 @@
 package dev.hedgerow.access;
 
-import dev.hedgerow.core.AccessTokens;
-import dev.hedgerow.core.Call;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

@@ -1,10 +1,10 @@
 package dev.hedgerow.access;
 
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Grant;
-import dev.hedgerow.core.Policy;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.access.Grant;
+import dev.hedgerow.core.access.Policy;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;

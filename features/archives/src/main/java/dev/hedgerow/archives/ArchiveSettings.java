@@ -1,6 +1,6 @@
 package dev.hedgerow.archives;
 
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.store.Store;
 import java.time.Duration;

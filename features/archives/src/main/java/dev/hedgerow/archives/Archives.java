@@ -1,10 +1,10 @@
 package dev.hedgerow.archives;
 
-import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.operations.OperationType;

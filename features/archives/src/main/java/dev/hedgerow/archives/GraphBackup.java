@@ -3,7 +3,7 @@ package dev.hedgerow.archives;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.GraphId;

@@ -3,7 +3,7 @@ package dev.hedgerow.archives;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Outline;
+import dev.hedgerow.core.catalog.Outline;
 import dev.hedgerow.database.host.Erase;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.graph.Graph.CatalogEntry;

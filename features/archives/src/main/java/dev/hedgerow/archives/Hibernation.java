@@ -3,8 +3,8 @@ package dev.hedgerow.archives;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.JsonRecords;
-import dev.hedgerow.core.Outline;
+import dev.hedgerow.core.catalog.Outline;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.graph.Graphs;

@@ -1,7 +1,7 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.ValueMap;

@@ -1,8 +1,8 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.GraphResource;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.catalog.GraphResource;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graphs;

@@ -1,9 +1,9 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Schedules;

@@ -1,7 +1,7 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.EventType;
+import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;

@@ -3,7 +3,7 @@ package dev.hedgerow.automation;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.EventType;
+import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;

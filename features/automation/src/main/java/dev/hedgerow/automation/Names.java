@@ -1,6 +1,6 @@
 package dev.hedgerow.automation;
 
-import dev.hedgerow.core.Call;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.EventType;
-import dev.hedgerow.core.Events;
+import dev.hedgerow.core.event.EventType;
+import dev.hedgerow.core.event.Events;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;

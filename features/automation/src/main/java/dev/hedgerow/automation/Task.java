@@ -1,8 +1,8 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.api.Automation;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.hedgerow.automation;
 
-import dev.hedgerow.core.EventType;
+import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Key;

@@ -3,6 +3,36 @@ package dev.hedgerow.core;
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.AuditLog;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.access.Quotas;
+import dev.hedgerow.core.access.SignIns;
+import dev.hedgerow.core.branch.BranchExpiry;
+import dev.hedgerow.core.branch.BranchResource;
+import dev.hedgerow.core.branch.CommitResource;
+import dev.hedgerow.core.branch.TagResource;
+import dev.hedgerow.core.catalog.GraphLocator;
+import dev.hedgerow.core.catalog.GraphResource;
+import dev.hedgerow.core.catalog.GraphSizes;
+import dev.hedgerow.core.catalog.SchemaResource;
+import dev.hedgerow.core.catalog.StorageResource;
+import dev.hedgerow.core.cypher.CypherResource;
+import dev.hedgerow.core.cypher.Databases;
+import dev.hedgerow.core.cypher.OpenTransactions;
+import dev.hedgerow.core.cypher.SearchResource;
+import dev.hedgerow.core.cypher.Staleness;
+import dev.hedgerow.core.cypher.TransactionResource;
+import dev.hedgerow.core.event.EventResource;
+import dev.hedgerow.core.operation.Actions;
+import dev.hedgerow.core.operation.OperationResource;
+import dev.hedgerow.core.route.IdempotentExecutor;
+import dev.hedgerow.core.route.Route;
+import dev.hedgerow.core.row.LoadResource;
+import dev.hedgerow.core.row.RowResource;
+import dev.hedgerow.core.stored.StoredQueryResource;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.graph.Graph;
@@ -257,6 +287,7 @@ public final class Core {
                         loads.routes(),
                         cypher.routes(),
                         new TransactionResource(this).routes(),
+                        new StoredQueryResource(this).routes(),
                         operationResource.routes(locator, tables),
                         new EventResource(engine, authorizer, operationResource, branches::reviews)
                                 .routes(),

@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
 import java.util.List;

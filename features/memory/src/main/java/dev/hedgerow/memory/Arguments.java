@@ -2,7 +2,7 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory.Link;
-import dev.hedgerow.core.Call;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.schema.OpenValues;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.hedgerow.memory;
 
-import dev.hedgerow.core.ChangedRow;
-import dev.hedgerow.core.ChangedRow.State;
-import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.change.ChangedRow.State;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;

@@ -1,6 +1,6 @@
 package dev.hedgerow.memory;
 
-import dev.hedgerow.core.Call;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;
 import java.util.HashMap;

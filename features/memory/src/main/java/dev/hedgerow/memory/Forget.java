@@ -2,7 +2,7 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.Memory.Link;
-import dev.hedgerow.core.Call;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;

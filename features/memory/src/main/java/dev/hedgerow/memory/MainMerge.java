@@ -1,7 +1,7 @@
 package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;

@@ -2,7 +2,7 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.reviews.ChangeInterpreter;
 import dev.hedgerow.reviews.StandingBranches;
 import java.util.List;

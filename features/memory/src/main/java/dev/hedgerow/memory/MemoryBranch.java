@@ -1,14 +1,14 @@
 package dev.hedgerow.memory;
 
-import dev.hedgerow.core.Authorizer;
-import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.CypherResource;
 import dev.hedgerow.core.Digests;
-import dev.hedgerow.core.GraphSettings;
-import dev.hedgerow.core.Permissions;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Permissions;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
+import dev.hedgerow.core.cypher.CypherResource;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;

@@ -1,7 +1,7 @@
 package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Memory;
-import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.ViewAddress;

@@ -1,7 +1,7 @@
 package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Memory;
-import dev.hedgerow.core.CypherResource;
+import dev.hedgerow.core.cypher.CypherResource;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;

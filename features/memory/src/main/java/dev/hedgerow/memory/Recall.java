@@ -2,8 +2,8 @@ package dev.hedgerow.memory;
 
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.Memory.Link;
-import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.Failure;

@@ -3,7 +3,7 @@ package dev.hedgerow.memory;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.Memory.Link;
-import dev.hedgerow.core.Call;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.search.CaseFolder;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.hedgerow.cells.CellLink.Method;
 import dev.hedgerow.cells.FanOut;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.core.catalog.GraphLocator;
 import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.database.host.ApplySchemaToGraphs.Report;
 import dev.hedgerow.database.host.ApplySchemaToGraphs.Request;

@@ -2,12 +2,12 @@ package dev.hedgerow.placement;
 
 import dev.hedgerow.archives.Archives;
 import dev.hedgerow.cells.CellLink;
-import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.ModelNeeds;
 import dev.hedgerow.fleet.Fleet;

@@ -6,7 +6,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;

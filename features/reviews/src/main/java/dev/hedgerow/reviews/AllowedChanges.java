@@ -2,9 +2,9 @@ package dev.hedgerow.reviews;
 
 import static dev.hedgerow.reviews.AutomaticMerges.require;
 
-import dev.hedgerow.core.ChangedRow;
-import dev.hedgerow.core.RowViews;
-import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.change.ValueTexts;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;

@@ -2,11 +2,11 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.ApproveReview;
-import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;

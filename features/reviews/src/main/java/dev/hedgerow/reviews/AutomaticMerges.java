@@ -1,10 +1,10 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Turns;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.catalog.GraphViews;
+import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;

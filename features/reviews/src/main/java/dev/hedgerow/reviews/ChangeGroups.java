@@ -1,10 +1,10 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.ChangeView;
-import dev.hedgerow.core.Captions;
-import dev.hedgerow.core.ChangedRow;
-import dev.hedgerow.core.RowViews;
-import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.change.ValueTexts;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Change.Kind;
 import dev.hedgerow.graph.EntityKey;

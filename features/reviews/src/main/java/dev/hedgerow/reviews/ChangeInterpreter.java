@@ -1,7 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.ChangeView;
-import dev.hedgerow.core.ChangedRow;
+import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.GraphView;

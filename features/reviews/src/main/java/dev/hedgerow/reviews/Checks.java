@@ -2,12 +2,12 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.SchemaRules;
-import dev.hedgerow.core.Authorizer;
-import dev.hedgerow.core.GraphQueries;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.SavedQuery;
-import dev.hedgerow.core.SavedQuery.Kind;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.stored.GraphQueries;
+import dev.hedgerow.core.stored.SavedQuery;
+import dev.hedgerow.core.stored.SavedQuery.Kind;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -91,7 +91,7 @@ public final class Checks {
         }
     }
 
-    static List<SavedQuery> checks(List<SavedQuery> all) {
+    public static List<SavedQuery> checks(List<SavedQuery> all) {
         return all.stream().filter(query -> query.kind() == Kind.CHECK).toList();
     }
 

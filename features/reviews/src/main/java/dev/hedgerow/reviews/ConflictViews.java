@@ -2,11 +2,11 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.ChangeViews;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.RowViews;
-import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.core.catalog.GraphViews;
+import dev.hedgerow.core.change.ChangeViews;
+import dev.hedgerow.core.change.ValueTexts;
+import dev.hedgerow.core.route.ResponseFormats;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Edge;

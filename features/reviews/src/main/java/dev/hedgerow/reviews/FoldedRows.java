@@ -1,9 +1,9 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.ChangeViews;
-import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Digests;
-import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.core.change.ChangeViews;
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.graph.Change.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

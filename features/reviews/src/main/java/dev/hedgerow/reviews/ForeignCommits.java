@@ -1,9 +1,9 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.RestrictedTokens;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.access.RestrictedTokens;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;

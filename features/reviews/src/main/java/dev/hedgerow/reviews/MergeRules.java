@@ -1,8 +1,8 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.Authorizer;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;

@@ -1,7 +1,7 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.Captions;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.HedgerowException;

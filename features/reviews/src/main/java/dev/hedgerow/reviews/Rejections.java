@@ -1,14 +1,14 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review.LeftOut;
-import dev.hedgerow.core.Authorizer;
-import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
-import dev.hedgerow.core.GraphSettings;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
+import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;

@@ -1,7 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;

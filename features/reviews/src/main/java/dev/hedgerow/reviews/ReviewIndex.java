@@ -1,10 +1,10 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Counts;
-import dev.hedgerow.core.Captions;
-import dev.hedgerow.core.ChangedRow;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.catalog.GraphViews;
+import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;

@@ -3,7 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Memory.Notice;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.LeftOut;
-import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;

@@ -1,9 +1,9 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.ReviewLog;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.branch.ReviewLog;
+import dev.hedgerow.core.event.Events;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Erasure;

@@ -1,9 +1,9 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Digests;
-import dev.hedgerow.core.EventType;
-import dev.hedgerow.core.Events;
-import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.core.catalog.GraphSettings;
+import dev.hedgerow.core.event.EventType;
+import dev.hedgerow.core.event.Events;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;

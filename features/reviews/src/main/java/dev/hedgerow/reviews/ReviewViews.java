@@ -1,9 +1,9 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.core.catalog.GraphViews;
+import dev.hedgerow.core.change.ValueTexts;
+import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;

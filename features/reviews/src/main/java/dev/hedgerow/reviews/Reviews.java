@@ -1,24 +1,21 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.BranchExpiry;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.GraphSettings;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.branch.BranchExpiry;
+import dev.hedgerow.core.catalog.GraphSettings;
+import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
-import dev.hedgerow.reviews.releases.LockResource;
-import dev.hedgerow.reviews.releases.ReleaseResource;
-import dev.hedgerow.reviews.stored.StoredQueryResource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Merges, reviews, stored queries and checks, and releases. */
+/** Merges, reviews and checks. */
 public final class Reviews implements Feature {
     private final Checks checks;
     private final ReviewResource reviews;
-    private final Promotions promotions;
+
     private final ReviewPart part;
     private final BranchExpiry expiry;
     private final AutomaticMerges automatic;
@@ -28,12 +25,12 @@ public final class Reviews implements Feature {
     public Reviews(Core core, Events events, ChangeInterpreter interpreter) {
         checks = new Checks(core.queries(), core.authorizer());
         reviews = new ReviewResource(core, checks, events, interpreter);
-        promotions = new Promotions(core, checks);
+
         var changes = new ReviewChanges(core, reviews);
         part = new ReviewPart(core, events, changes);
         expiry = core.branches().expiry();
         core.branches().include(part);
-        core.actions().add("promote", promotions, promotions::request);
+
         var merges = new MergeResource(core, reviews, checks);
         automatic = new AutomaticMerges(core, reviews, merges);
         standing = new StandingBranches(core, events, reviews, automatic);
@@ -51,11 +48,7 @@ public final class Reviews implements Feature {
                                 new ReviewConflicts(core, reviews).routes(),
                                 new Undos(core, reviews).routes(),
                                 new RuleResource(core).routes(),
-                                new StoredQueryResource(core).routes(),
-                                new ComparisonResource(core, reviews).routes(),
-                                new ReleaseResource(core, promotions).routes(),
-                                new LockResource(core.authorizer(), core.queries().locks())
-                                        .routes()));
+                                new ComparisonResource(core, reviews).routes()));
     }
 
     @Override
@@ -65,7 +58,7 @@ public final class Reviews implements Feature {
 
     @Override
     public List<OperationType<?>> operationTypes() {
-        return List.of(promotions, expiry);
+        return List.of(expiry);
     }
 
     @Override
@@ -91,9 +84,5 @@ public final class Reviews implements Feature {
 
     public ReviewResource reviews() {
         return reviews;
-    }
-
-    public Promotions promotions() {
-        return promotions;
     }
 }

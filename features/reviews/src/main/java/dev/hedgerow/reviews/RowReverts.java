@@ -1,13 +1,13 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Excerpts;
-import dev.hedgerow.core.Captions;
-import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
-import dev.hedgerow.core.GraphSettings;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.catalog.GraphSettings;
+import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;

@@ -1,12 +1,12 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Rules;
-import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.TagResource;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.branch.TagResource;
+import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.host.VersionControl;
 import dev.hedgerow.graph.Branch;

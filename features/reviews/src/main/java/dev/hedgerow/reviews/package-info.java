@@ -1,6 +1,6 @@
 /**
  * Reviews, the counterpart of pull requests: their stored form, their merges, and the checks that
- * merges and promotions have to pass. Stored queries and releases have packages of their own.
+ * merges and promotions have to pass.
  *
  * <p>Key {@code (review, graph, id)} in subspace 20; value {@code (from, into, message, author,
  * created, commit of from, state, ended by, ended, merge commit, title, returned by, returned,

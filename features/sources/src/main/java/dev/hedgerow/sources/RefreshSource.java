@@ -1,7 +1,7 @@
 package dev.hedgerow.sources;
 
-import dev.hedgerow.core.BranchResource;
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.branch.BranchResource;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
@@ -11,8 +11,8 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
+import dev.hedgerow.releases.Promotions;
 import dev.hedgerow.reviews.Checks;
-import dev.hedgerow.reviews.Promotions;
 import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.sources.SourceStore.Backoff;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.hedgerow.sources;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.EventType;
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.event.EventType;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;

@@ -1,6 +1,6 @@
 package dev.hedgerow.sources;
 
-import dev.hedgerow.core.Staleness;
+import dev.hedgerow.core.cypher.Staleness;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.sources.SourceStore.Period;
 import dev.hedgerow.store.KeyRange;

@@ -1,7 +1,7 @@
 package dev.hedgerow.sources;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.graph.Erasure;

@@ -8,7 +8,7 @@ import dev.hedgerow.connectors.FileSnapshot;
 import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.connectors.TableMap;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;

@@ -5,7 +5,7 @@ import static dev.hedgerow.sources.SourcePlanner.require;
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.TableMap;
-import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.core.route.JsonRecords;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;

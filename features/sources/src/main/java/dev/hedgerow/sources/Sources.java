@@ -1,11 +1,12 @@
 package dev.hedgerow.sources;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.releases.Promotions;
 import dev.hedgerow.reviews.Reviews;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +22,13 @@ public final class Sources implements Feature {
     /**
      * @param workers of the node's operations; rebuilds leave one to others
      */
-    public Sources(Core core, Reviews reviews, Events events, int workers) {
+    public Sources(Core core, Reviews reviews, Promotions promotions, Events events, int workers) {
         this.core = core;
         context = new SourceContext(core, core.authorizer(), events);
         context.workers().release(Math.max(0, workers - 2));
         refresh =
                 new RefreshSource(
-                        context,
-                        core.branches(),
-                        reviews.reviews(),
-                        reviews.checks(),
-                        reviews.promotions());
+                        context, core.branches(), reviews.reviews(), reviews.checks(), promotions);
         core.staleness().add(new SourceLag(core.store()));
         routes = new SourceResource(core, refresh).routes();
     }

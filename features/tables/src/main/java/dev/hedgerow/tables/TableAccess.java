@@ -2,8 +2,8 @@ package dev.hedgerow.tables;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Target;

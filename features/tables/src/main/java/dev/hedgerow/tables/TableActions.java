@@ -1,6 +1,6 @@
 package dev.hedgerow.tables;
 
-import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.dynamodb.ApiAction.Access;
 import java.util.List;

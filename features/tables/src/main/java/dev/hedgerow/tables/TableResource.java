@@ -2,13 +2,13 @@ package dev.hedgerow.tables;
 
 import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.api.TableEndpoints.OfAction;
-import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Reply;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Reply;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.dynamodb.Permission;
 import dev.hedgerow.dynamodb.TableRanges;

@@ -1,6 +1,6 @@
 package dev.hedgerow.uploads;
 
-import dev.hedgerow.core.Progress;
+import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.ResourceAccount;

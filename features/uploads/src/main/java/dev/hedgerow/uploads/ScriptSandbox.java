@@ -1,6 +1,6 @@
 package dev.hedgerow.uploads;
 
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.Database;

@@ -2,7 +2,7 @@ package dev.hedgerow.uploads;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.reviews.ReviewResource;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.hedgerow.bolt;
 
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 
 /**
  * The quotas of requests and of the memory for their bodies, which Bolt shares with the other

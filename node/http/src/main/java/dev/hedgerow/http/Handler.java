@@ -1,6 +1,6 @@
 package dev.hedgerow.http;
 
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.Reply;
 
 /**
  * Code that handles the requests to one route. It may block. An exception becomes a problem

@@ -1,8 +1,8 @@
 package dev.hedgerow.http;
 
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Problems;
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Problems;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;

@@ -2,10 +2,10 @@ package dev.hedgerow.http;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.RequestFormat;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Form;
-import dev.hedgerow.core.Problems;
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Form;
+import dev.hedgerow.core.route.Problems;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package dev.hedgerow.http;
 
-import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.route.Problems;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.ByteBuffer;

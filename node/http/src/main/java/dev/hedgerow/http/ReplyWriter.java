@@ -1,9 +1,9 @@
 package dev.hedgerow.http;
 
-import dev.hedgerow.core.EventSink;
-import dev.hedgerow.core.LineSink;
-import dev.hedgerow.core.Problems;
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.EventSink;
+import dev.hedgerow.core.route.LineSink;
+import dev.hedgerow.core.route.Problems;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.hedgerow.http;
 
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Form;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Form;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;

@@ -4,8 +4,9 @@
  *
  * <p>A {@link dev.hedgerow.http.HttpRoute} maps a method and a path to a {@link
  * dev.hedgerow.http.Handler}. It converts a {@link dev.hedgerow.http.HttpCall} to a {@link
- * dev.hedgerow.core.Reply} on a virtual thread and may block. {@code HttpServer} serves the routes
- * with Jetty, whose few threads only read headers, write data that is ready, and answer probes.
+ * dev.hedgerow.core.route.Reply} on a virtual thread and may block. {@code HttpServer} serves the
+ * routes with Jetty, whose few threads only read headers, write data that is ready, and answer
+ * probes.
  *
  * <ul>
  *   <li>An exception of a handler becomes a problem document (RFC 9457). After the start of a

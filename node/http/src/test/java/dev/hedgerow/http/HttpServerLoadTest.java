@@ -2,10 +2,10 @@ package dev.hedgerow.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.core.EventSink;
-import dev.hedgerow.core.Form;
-import dev.hedgerow.core.LineSink;
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.EventSink;
+import dev.hedgerow.core.route.Form;
+import dev.hedgerow.core.route.LineSink;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Clock;

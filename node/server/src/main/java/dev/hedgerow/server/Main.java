@@ -2,7 +2,7 @@ package dev.hedgerow.server;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.BoltServer;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;

@@ -93,6 +93,7 @@ final class BoundariesTest {
                             "dev.hedgerow.database..",
                             "dev.hedgerow.core..",
                             "dev.hedgerow.reviews..",
+                            "dev.hedgerow.releases..",
                             "dev.hedgerow.memory..",
                             "dev.hedgerow.uploads..",
                             "dev.hedgerow.dynamodb..")

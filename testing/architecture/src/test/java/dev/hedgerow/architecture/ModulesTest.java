@@ -25,6 +25,9 @@ final class ModulesTest {
     /** The server's view of the database, which keeps its root package small (decision 0098). */
     private static final String FOR_THE_SERVER = ROOT + "database.host";
 
+    /** The base of all features, which offers a package for each subject. */
+    private static final String BY_SUBJECT = "core";
+
     /** Each module with the modules that it can use. A new entry needs a good reason. */
     private static final Map<String, Set<String>> MAY_USE =
             Map.ofEntries(
@@ -119,6 +122,18 @@ final class ModulesTest {
                                     "api",
                                     "core")),
                     Map.entry(
+                            "releases",
+                            Set.of(
+                                    "kernel",
+                                    "store",
+                                    "operations",
+                                    "graph",
+                                    "query",
+                                    "database",
+                                    "api",
+                                    "core",
+                                    "reviews")),
+                    Map.entry(
                             "uploads",
                             Set.of(
                                     "kernel",
@@ -167,7 +182,8 @@ final class ModulesTest {
                                     "database",
                                     "api",
                                     "core",
-                                    "reviews")),
+                                    "reviews",
+                                    "releases")),
                     Map.entry(
                             "archives",
                             Set.of(
@@ -271,6 +287,7 @@ final class ModulesTest {
                                     "reviews",
                                     "memory",
                                     "uploads",
+                                    "releases",
                                     "sources",
                                     "archives",
                                     "automation",
@@ -359,7 +376,9 @@ final class ModulesTest {
                 used.isEmpty()
                         || used.equals(user)
                         || (MAY_USE.getOrDefault(user, Set.of()).contains(used)
-                                && (target.equals(ROOT + used) || FOR_THE_SERVER.equals(target)));
+                                && (target.equals(ROOT + used)
+                                        || FOR_THE_SERVER.equals(target)
+                                        || used.equals(BY_SUBJECT)));
         events.add(new SimpleConditionEvent(use, allowed, use.getDescription()));
     }
 

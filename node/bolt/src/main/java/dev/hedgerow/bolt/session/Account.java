@@ -1,7 +1,7 @@
 package dev.hedgerow.bolt.session;
 
 import dev.hedgerow.bolt.Admission;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import org.jspecify.annotations.Nullable;
 
 /**

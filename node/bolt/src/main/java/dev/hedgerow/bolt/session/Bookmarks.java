@@ -1,6 +1,6 @@
 package dev.hedgerow.bolt.session;
 
-import dev.hedgerow.core.Databases.Database;
+import dev.hedgerow.core.cypher.Databases.Database;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

@@ -1,8 +1,8 @@
 package dev.hedgerow.bolt.session;
 
 import dev.hedgerow.bolt.session.Session.Context;
-import dev.hedgerow.core.Databases.Database;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.cypher.Databases.Database;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.ValueSizes;

@@ -1,7 +1,7 @@
 package dev.hedgerow.bolt.session;
 
-import dev.hedgerow.core.AccessTokens;
-import dev.hedgerow.core.SignIns;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.SignIns;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;

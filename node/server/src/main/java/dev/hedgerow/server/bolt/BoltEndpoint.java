@@ -2,7 +2,7 @@ package dev.hedgerow.server.bolt;
 
 import dev.hedgerow.bolt.Admission;
 import dev.hedgerow.bolt.BoltServer;
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.http.Quota;
 import dev.hedgerow.http.Reservation;
 import dev.hedgerow.kernel.Environment;

@@ -1,8 +1,8 @@
 package dev.hedgerow.server.cell;
 
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.EventSink;
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.EventSink;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

@@ -1,10 +1,10 @@
 package dev.hedgerow.server.cell;
 
 import dev.hedgerow.api.Problem;
-import dev.hedgerow.core.EventSink;
-import dev.hedgerow.core.LineSink;
-import dev.hedgerow.core.Problems;
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.EventSink;
+import dev.hedgerow.core.route.LineSink;
+import dev.hedgerow.core.route.Problems;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.BufferedReader;

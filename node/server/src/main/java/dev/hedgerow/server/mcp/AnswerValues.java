@@ -1,6 +1,6 @@
 package dev.hedgerow.server.mcp;
 
-import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.core.change.ValueTexts;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.SignIn;
-import dev.hedgerow.core.AccessTokens;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Problems;
-import dev.hedgerow.core.Reply;
-import dev.hedgerow.core.SignIns;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.SignIns;
+import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.route.Problems;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.LocalRequests;

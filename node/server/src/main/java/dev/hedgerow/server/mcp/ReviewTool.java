@@ -4,7 +4,7 @@ import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.RowEndpoints;
-import dev.hedgerow.core.Call;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.hedgerow.server.mcp;
 
-import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.ControlCharacters;

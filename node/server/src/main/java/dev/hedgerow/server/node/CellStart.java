@@ -8,7 +8,7 @@ import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.cluster.ClusterSetup;
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;

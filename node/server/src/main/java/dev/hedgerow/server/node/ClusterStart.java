@@ -2,7 +2,7 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;

@@ -1,7 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.access.AccessControl;
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Failure;

@@ -4,13 +4,14 @@ import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.archives.Archives;
 import dev.hedgerow.automation.Automations;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.event.Events;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.memory.Memories;
 import dev.hedgerow.placement.GraphPlacement;
+import dev.hedgerow.releases.GraphReleases;
 import dev.hedgerow.reviews.Reviews;
 import dev.hedgerow.sources.Sources;
 import dev.hedgerow.tables.TableAccess;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
 public record Features(
         Automations automation,
         Reviews reviews,
+        GraphReleases releases,
         Memories memories,
         Uploads uploads,
         Sources sources,
@@ -45,6 +47,7 @@ public record Features(
         var automation = new Automations(core);
         Events events = automation.events();
         var reviews = new Reviews(core, events, Memories.interpreter());
+        var releases = new GraphReleases(core, reviews.checks());
         var archives = new Archives(core, id);
         var tables =
                 new Tables(
@@ -55,9 +58,10 @@ public record Features(
         return new Features(
                 automation,
                 reviews,
+                releases,
                 new Memories(core, reviews.standing()),
                 new Uploads(core, reviews.reviews(), configuration.data().resolve("uploads")),
-                new Sources(core, reviews, events, configuration.workers()),
+                new Sources(core, reviews, releases.promotions(), events, configuration.workers()),
                 archives,
                 new GraphPlacement(
                         core,
@@ -81,7 +85,8 @@ public record Features(
                 tables,
                 access,
                 memories,
-                uploads);
+                uploads,
+                releases);
     }
 
     /** What all features have of one kind. */

@@ -7,7 +7,7 @@ import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.Database;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.Identity;

@@ -2,7 +2,7 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.cluster.Cluster;
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.egress.Egress;

@@ -1,6 +1,6 @@
 package dev.hedgerow.server.node;
 
-import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;

@@ -2,8 +2,8 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.ClusterRecovery;
 import dev.hedgerow.cluster.ClusterSetup;
-import dev.hedgerow.core.AccessTokens;
-import dev.hedgerow.core.Sessions;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.Sessions;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.DurableFiles;

@@ -3,9 +3,9 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.api.RequestFormat.Location;
 import dev.hedgerow.api.RequestFormat.Part;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.http.HttpCall;
 import java.util.Optional;
 

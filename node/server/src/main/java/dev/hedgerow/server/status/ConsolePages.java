@@ -2,7 +2,7 @@ package dev.hedgerow.server.status;
 
 import dev.hedgerow.console.ConsoleFiles;
 import dev.hedgerow.console.ConsoleFiles.ConsoleFile;
-import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

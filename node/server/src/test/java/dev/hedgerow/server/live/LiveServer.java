@@ -2,7 +2,7 @@ package dev.hedgerow.server.live;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.cluster.ClusterSetup;
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.Limits;

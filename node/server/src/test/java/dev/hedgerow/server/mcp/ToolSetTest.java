@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;

@@ -2,7 +2,7 @@ package dev.hedgerow.server.live.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.Limits;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.api.BranchEndpoints;
-import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Quotas;
-import dev.hedgerow.core.Route;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.access.Quotas;
+import dev.hedgerow.core.operation.Actions;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.server.live.ForgedProvider;

@@ -5,8 +5,8 @@ import static dev.hedgerow.server.live.BoltDrivers.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
-import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.AccessTokens;
 import dev.hedgerow.database.host.ApplySchema;
 import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.kernel.OperationId;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hedgerow.bolt.BoltLimits;
-import dev.hedgerow.core.AccessTokens;
-import dev.hedgerow.core.AuditLog;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.AuditLog;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.server.live.BoltDrivers;

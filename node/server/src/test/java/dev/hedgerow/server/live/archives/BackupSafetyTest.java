@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.archives.GraphBackup;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;

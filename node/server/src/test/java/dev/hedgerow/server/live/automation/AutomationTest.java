@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.standardwebhooks.Webhook;
 import com.sun.net.httpserver.HttpServer;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.LoadResource;
+import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.harness.FileSearch;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.packstream.PackStreamWriter;
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;

@@ -2,7 +2,7 @@ package dev.hedgerow.server.live.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.database.host.GraphDeletion;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.harness.FileSearch;

@@ -3,7 +3,7 @@ package dev.hedgerow.server.live.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.LoadResource;
+import dev.hedgerow.core.row.LoadResource;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.server.live.LiveServer;

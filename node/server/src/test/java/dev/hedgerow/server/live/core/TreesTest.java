@@ -4,8 +4,8 @@ import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.core.GraphSettings;
-import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.access.Quotas;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
-import dev.hedgerow.core.RestrictedTokens;
+import dev.hedgerow.core.access.RestrictedTokens;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.lang.reflect.RecordComponent;

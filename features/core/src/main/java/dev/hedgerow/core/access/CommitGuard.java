@@ -1,0 +1,88 @@
+package dev.hedgerow.core.access;
+
+import dev.hedgerow.core.catalog.GraphCreation;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.store.Transaction;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Repeats in the transaction of a commit what can have changed since its request was authorized.
+ * Otherwise a caller could keep an upload or a query open, and finish it after a revocation.
+ *
+ * <p>It reads from the snapshot, so that a commit stays within one Raft group. A new protection
+ * still conflicts with the commit, which reads the row of its branch.
+ */
+public record CommitGuard(
+        Authorizer authorizer,
+        AccessTokens tokens,
+        Principal principal,
+        Graph graph,
+        String branch) {
+    /** Runs writes on this thread. */
+    public <T> T around(Supplier<T> writes) {
+        return new CommitCondition(graph.id(), this::check).during(writes);
+    }
+
+    public void check(Transaction tx) {
+        tokens.requireNotRevoked(tx.snapshot(), principal);
+        Optional<Branch> found = graph.findBranch(tx.snapshot(), branch);
+        if (found.filter(each -> GraphCreation.isCreator(principal, each)).isPresent()
+                && GraphCreation.hasHadNoRows(graph)) {
+            // the log does not have the commits that are under way
+            graph.excludeCommits(tx, branch);
+        }
+        authorizer.checkProtection(principal, "write", graph, found);
+    }
+
+    /**
+     * A merge, cherry-pick or revert without a review runs no checks, so on a protected branch it
+     * has an entry in the audit log.
+     */
+    public Consumer<Transaction> unreviewed(String verb, String result) {
+        return tx -> {
+            if (graph.findBranch(tx.snapshot(), branch)
+                    .filter(into -> into.rules().isProtected())
+                    .isPresent()) {
+                String action = verb + " without review and checks";
+                authorizer
+                        .audit()
+                        .record(tx, principal, action, graph.entry().name(), branch, result);
+            }
+        };
+    }
+
+    /** For a merge or revert, after its changes. */
+    public Consumer<Transaction> ofMerge() {
+        return ofSchema().andThen(this::check);
+    }
+
+    /** The same for the merge of a review, which is how a protected branch gets its commits. */
+    public Consumer<Transaction> ofReview() {
+        return ofSchema().andThen(tx -> tokens.requireNotRevoked(tx.snapshot(), principal));
+    }
+
+    /** The commit may change the schema only if the caller may. */
+    private Consumer<Transaction> ofSchema() {
+        Optional<Branch> before =
+                graph.findBranch(branch)
+                        .filter(found ->
+                                !Authorizer.allows(
+                                        principal, Privilege.SCHEMA, graph.entry(), found));
+        return tx ->
+                before.ifPresent(found -> {
+                    if (graph.findBranch(tx, branch).orElseThrow().schemaVersion()
+                            != found.schemaVersion()) {
+                        authorizer.checkBranch(
+                                principal,
+                                Privilege.SCHEMA,
+                                "change the schema by a merge or revert",
+                                graph.entry(),
+                                branch);
+                    }
+                });
+    }
+}

@@ -1,0 +1,122 @@
+package dev.hedgerow.core.access;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.core.Digests;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The stored policies. A request reads only the small row with the digest, by which the grants of
+ * its user are cached.
+ */
+public final class Policies {
+    private static final Subspace SERVICE = new Subspace(20, "service");
+    private static final int GRANTS_MAX = 200_000;
+    private static final int POLICY_BYTES_MAX = 32 << 20;
+
+    private final Cache<String, Parsed> parsed =
+            Caffeine.newBuilder()
+                    .maximumWeight(POLICY_BYTES_MAX)
+                    .<String, Parsed>weigher((_, each) -> each.bytes())
+                    .executor(Runnable::run)
+                    .build();
+    private final Cache<Holder, List<Grant>> grants =
+            Caffeine.newBuilder()
+                    .maximumWeight(GRANTS_MAX)
+                    .<Holder, List<Grant>>weigher(
+                            (holder, all) -> 1 + holder.groups().size() + all.size())
+                    .executor(Runnable::run)
+                    .build();
+
+    private record Parsed(String digest, Policy policy, int bytes) {}
+
+    private record Holder(String digest, String user, List<String> groups) {}
+
+    /**
+     * A policy as it was applied.
+     *
+     * @param version 0 before the first
+     */
+    public record Stored(long version, String text, Policy policy) {}
+
+    Policies() {}
+
+    public static Stored read(Reader reader, String tenant) {
+        return reader.get(SERVICE.key("policy-text", tenant))
+                .map(Reader.Entry::tuple)
+                .map(row ->
+                        new Stored(
+                                row.number(0),
+                                row.string(1),
+                                parse(
+                                                reader.get(SERVICE.key("policy-rules", tenant))
+                                                        .orElseThrow()
+                                                        .tuple())
+                                        .policy()))
+                .orElse(new Stored(0, "", Policy.NONE));
+    }
+
+    public static void put(Transaction tx, String tenant, Stored next) {
+        String json = JsonMapper.shared().writeValueAsString(next.policy());
+        String digest = HexFormat.of().formatHex(Digests.sha256(json));
+        tx.put(SERVICE.key("policy-text", tenant), Tuple.of(next.version(), next.text()));
+        TokenCache.replace(tx, SERVICE.key("policy-rules", tenant), Tuple.of(digest, json));
+        TokenCache.replace(tx, SERVICE.key("policy", tenant), Tuple.of(digest));
+    }
+
+    private static Parsed parse(Tuple row) {
+        return new Parsed(
+                row.string(0),
+                JsonMapper.shared().readValue(row.string(1), Policy.class),
+                row.string(1).length());
+    }
+
+    private static Optional<String> digest(Function<Key, Optional<Tuple>> read, String tenant) {
+        return read.apply(SERVICE.key("policy", tenant))
+                .filter(row -> row.size() > 0)
+                .map(row -> row.string(0));
+    }
+
+    /** The rules can be newer than the digest. */
+    private Parsed parsed(Function<Key, Optional<Tuple>> read, String tenant, String digest) {
+        Parsed policy =
+                Optional.ofNullable(parsed.getIfPresent(digest))
+                        .orElseGet(() ->
+                                parse(
+                                        read.apply(SERVICE.key("policy-rules", tenant))
+                                                .orElseThrow()));
+        parsed.put(policy.digest(), policy);
+        return policy;
+    }
+
+    Policy present(Function<Key, Optional<Tuple>> read, String tenant) {
+        return digest(read, tenant)
+                .map(each -> parsed(read, tenant, each).policy())
+                .orElse(Policy.NONE);
+    }
+
+    List<Grant> grants(
+            Function<Key, Optional<Tuple>> read, String tenant, String user, List<String> groups) {
+        Optional<String> digest = digest(read, tenant);
+        List<Grant> known =
+                digest.isEmpty()
+                        ? List.of()
+                        : grants.getIfPresent(new Holder(digest.get(), user, groups));
+        if (known != null) {
+            return known;
+        }
+        Parsed policy = parsed(read, tenant, digest.orElseThrow());
+        return grants.get(
+                new Holder(policy.digest(), user, groups),
+                _ -> policy.policy().grants(user, groups));
+    }
+}

@@ -1,0 +1,161 @@
+package dev.hedgerow.core.branch;
+
+import dev.hedgerow.api.BranchEndpoints;
+import dev.hedgerow.api.BranchEndpoints.ListCommitsRequest;
+import dev.hedgerow.api.BranchEndpoints.RevertToRequest;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.CommitGuard;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphViews;
+import dev.hedgerow.core.catalog.StorageResource;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.IdempotentExecutor;
+import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.route.Progress;
+import dev.hedgerow.core.route.Reply;
+import dev.hedgerow.core.route.Route;
+import dev.hedgerow.core.row.RowResource;
+import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.List;
+
+/** The log of a branch, and reverts to an earlier state. */
+public final class CommitResource {
+    private static final String REVERT = "revert";
+
+    private final Engine engine;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor once;
+
+    public CommitResource(Engine engine, Authorizer authorizer, IdempotentExecutor once) {
+        this.engine = engine;
+        this.authorizer = authorizer;
+        this.once = once;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(BranchEndpoints.LIST_COMMITS, this::list),
+                Route.replying(BranchEndpoints.REVERT_TO, this::revertTo)
+                        .needs(Privilege.READ, REVERT)
+                        .onlyCommits());
+    }
+
+    private History.Log list(Call call, ListCommitsRequest request) {
+        Graph graph =
+                authorizer.graph(
+                        call.principal(),
+                        Privilege.READ,
+                        RowResource.READ_HISTORY,
+                        request.graph());
+        String branch = Parameters.branch(request.on());
+        List<Commit> commits =
+                graph.log(
+                        branch,
+                        request.page().after().map(Parameters::commit),
+                        request.page().limit());
+        CommitTimestamp horizon =
+                engine.store().transact(tx -> StorageResource.scope(tx, graph)).horizon();
+        return new History.Log(
+                graph.entry().name(),
+                branch,
+                commits.stream()
+                        .map(each ->
+                                GraphViews.commit(
+                                        each,
+                                        !horizon.isAfter(each.id())
+                                                || isReadable(graph, each.id())))
+                        .toList(),
+                request.page().next(commits, last -> last.id().toString()));
+    }
+
+    /**
+     * A commit before the retention is readable if a tag, a fork point or a release protects it.
+     */
+    private static boolean isReadable(Graph graph, CommitTimestamp commit) {
+        try (var _ = graph.view(new ViewAddress.AtCommit(commit))) {
+            return true;
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.HISTORY_GONE) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private Reply revertTo(Call call, RevertToRequest request) {
+        Principal principal = call.principal();
+        History.RevertTo body = request.body();
+        String branch = Parameters.branch(body.on());
+        // An unknown commit is an error, and not the state at its timestamp.
+        boolean isName = !body.at().isEmpty() && Character.isLetter(body.at().charAt(0));
+        var revert =
+                new MergeRequest.RevertTo(
+                        branch,
+                        ViewAddress.parse(isName ? body.at() : branch + "@" + body.at()),
+                        body.ifHead().map(Parameters::commit),
+                        body.message().orElse(""),
+                        principal.actor(),
+                        once.commitKey(principal, call.key()));
+        if (body.preview().orElse(false)) {
+            Graph graph =
+                    authorizer.graph(
+                            principal, Privilege.READ, "preview a revert", request.graph());
+            return Reply.ok(
+                    RowViews.previewed(
+                            graph,
+                            branch,
+                            engine.preview(
+                                    principal.origin(),
+                                    principal.account(),
+                                    graph,
+                                    () -> graph.previewRevertTo(revert))));
+        }
+        return Progress.written(
+                call,
+                progress -> revertTo(principal, request.graph(), revert, body.at(), progress));
+    }
+
+    /**
+     * Reverts a branch to an earlier state as one commit.
+     *
+     * @param to the earlier state, as the audit log names it
+     * @param progress an exception from it ends a large revert, and nothing is written
+     */
+    public WriteResult revertTo(
+            Principal principal,
+            String graph,
+            MergeRequest.RevertTo revert,
+            String to,
+            MergeRequest.Progress progress) {
+        Graph open = authorizer.commit(principal, REVERT, graph, revert.branch());
+        CommitGuard guard = authorizer.guard(principal, open, revert.branch());
+        var inCommit = guard.ofMerge().andThen(guard.unreviewed(REVERT, "to " + to));
+        var request = revert.inCommit(inCommit);
+        var reverted =
+                RequestOperation.runIfLarge(
+                        engine.operations(),
+                        principal.origin(),
+                        REVERT,
+                        open,
+                        revert.branch(),
+                        run ->
+                                engine.charged(
+                                                principal.account(),
+                                                () -> open.revertTo(request, run.and(progress)))
+                                        .orThrow());
+
+        return RowViews.written(open, revert.branch(), reverted);
+    }
+}

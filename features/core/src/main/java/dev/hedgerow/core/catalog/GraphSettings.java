@@ -1,0 +1,184 @@
+package dev.hedgerow.core.catalog;
+
+import dev.hedgerow.api.Rules.Lifetime;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The settings of a graph that belong to no version, in subspace 20:
+ *
+ * <pre>
+ * 'caption' graph label           the property that names its nodes
+ * 'lifetime' graph prefix         time to live in seconds or null, whether the merge deletes the branch or null
+ * 'branch-lifetime' graph branch  the same for one branch
+ *
+ * 'standing' graph branch         the agent whose memory the branch is
+ * </pre>
+ */
+public final class GraphSettings implements GraphPart {
+    private static final Subspace SERVICE = new Subspace(20, "service");
+    private static final String CAPTION = "caption";
+    private static final String DEFAULT = "lifetime";
+    private static final String OWN = "branch-lifetime";
+    private static final String STANDING = "standing";
+    private static final int TTL_MAX = 315_360_000;
+
+    @Override
+    public String name() {
+        return "settings";
+    }
+
+    @Override
+    public List<KeyRange> keys(GraphId graph) {
+        return Stream.of(CAPTION, DEFAULT, OWN, STANDING)
+                .map(kind -> KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())))
+                .toList();
+    }
+
+    @Override
+    public List<Graphs.Attachment> attachments() {
+        return Stream.of(CAPTION, DEFAULT, OWN, STANDING)
+                .map(kind ->
+                        new Graphs.Attachment(
+                                kind,
+                                graph -> SERVICE.key(kind, graph.value()),
+                                row -> {
+                                    var _ =
+                                            kind.equals(CAPTION) || kind.equals(STANDING)
+                                                    ? row.tuple().string(0)
+                                                    : decode(row.tuple());
+                                }))
+                .toList();
+    }
+
+    @Override
+    public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
+        tx.delete(SERVICE.key(OWN, graph.value(), branch));
+        tx.delete(SERVICE.key(STANDING, graph.value(), branch));
+    }
+
+    /** The agent whose standing branch this is; empty for every other branch. */
+    public static Optional<String> standingFor(Reader reader, GraphId graph, String branch) {
+        return reader.get(SERVICE.key(STANDING, graph.value(), branch))
+                .map(row -> row.tuple().string(0));
+    }
+
+    /** The standing branch of an agent that has a name, or that name with a hyphen and a suffix. */
+    public static Optional<String> standingOf(
+            Reader reader, GraphId graph, String name, String agent) {
+        // The names of branches have no character that sorts after a tilde.
+        KeyRange named =
+                new KeyRange(
+                        SERVICE.key(STANDING, graph.value(), name),
+                        SERVICE.key(STANDING, graph.value(), name + "-~"));
+        for (Reader.Entry row : reader.stream(named)) {
+            if (row.tuple().string(0).equals(agent)) {
+                return Optional.of(row.key().tuple().string(2));
+            }
+        }
+        return Optional.empty();
+    }
+
+    public static void putStanding(Transaction tx, GraphId graph, String branch, String agent) {
+        tx.put(SERVICE.key(STANDING, graph.value(), branch), Tuple.of(agent));
+    }
+
+    /** The rows of one kind that a graph has, by the last part of their keys. */
+    public static <T> Map<String, T> all(
+            Reader reader, String kind, GraphId graph, Function<Tuple, T> decoder) {
+        var all = new TreeMap<String, T>();
+        reader.stream(KeyRange.below(SERVICE, Tuple.of(kind, graph.value())))
+                .forEach(row -> all.put(row.key().tuple().string(2), decoder.apply(row.tuple())));
+        return all;
+    }
+
+    /** By label, the property that names its nodes. */
+    public static Map<String, String> captions(Reader reader, GraphId graph) {
+        return all(reader, CAPTION, graph, row -> row.string(0));
+    }
+
+    public static Map<String, String> captions(Store store, GraphId graph) {
+        try (var now = store.snapshot()) {
+            return captions(now, graph);
+        }
+    }
+
+    public static void putCaption(
+            Transaction tx, GraphId graph, String label, Optional<String> property) {
+        Key key = SERVICE.key(CAPTION, graph.value(), label);
+        property.ifPresentOrElse(name -> tx.put(key, Tuple.of(name)), () -> tx.delete(key));
+    }
+
+    /** By the prefix of the names of branches. */
+    public static Map<String, Lifetime> lifetimes(Reader reader, GraphId graph) {
+        return all(reader, DEFAULT, graph, GraphSettings::decode);
+    }
+
+    public static void putDefault(
+            Transaction tx, GraphId graph, String prefix, Optional<Lifetime> lifetime) {
+        Key key = SERVICE.key(DEFAULT, graph.value(), prefix);
+        lifetime.ifPresentOrElse(each -> tx.put(key, encode(each)), () -> tx.delete(key));
+    }
+
+    public static void putOwn(Transaction tx, GraphId graph, String branch, Lifetime lifetime) {
+        tx.put(SERVICE.key(OWN, graph.value(), branch), encode(lifetime));
+    }
+
+    /**
+     * What the branch itself has, and otherwise its longest prefix. Main, standing branches and the
+     * branches of sources have none.
+     */
+    public static Optional<Lifetime> lifetime(Reader reader, GraphId graph, String branch) {
+        if (branch.equals(Branch.MAIN)
+                || branch.startsWith(Authorizer.SOURCE_BRANCHES)
+                || standingFor(reader, graph, branch).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Lifetime> own =
+                reader.get(SERVICE.key(OWN, graph.value(), branch)).map(row -> decode(row.tuple()));
+        Optional<Lifetime> usual =
+                lifetimes(reader, graph).entrySet().stream()
+                        .filter(each -> branch.startsWith(each.getKey()))
+                        .reduce((_, longer) -> longer)
+                        .map(Map.Entry::getValue);
+        return own.map(each ->
+                        new Lifetime(
+                                each.ttlSeconds().or(() -> usual.flatMap(Lifetime::ttlSeconds)),
+                                each.deleteOnMerge()
+                                        .or(() -> usual.flatMap(Lifetime::deleteOnMerge))))
+                .or(() -> usual);
+    }
+
+    /**
+     * @throws HedgerowException INVALID_REQUEST
+     */
+    public static Tuple encode(Lifetime lifetime) {
+        if (lifetime.ttlSeconds().filter(ttl -> ttl < 1 || ttl > TTL_MAX).isPresent()) {
+            throw Call.invalid("A time to live is 1 second to 10 years");
+        }
+        return Tuple.of(lifetime.ttlSeconds().orElse(null), lifetime.deleteOnMerge().orElse(null));
+    }
+
+    private static Lifetime decode(Tuple row) {
+        return new Lifetime(
+                row.isNull(0) ? Optional.empty() : Optional.of(Math.toIntExact(row.number(0))),
+                row.isNull(1) ? Optional.empty() : Optional.of(row.bool(1)));
+    }
+}

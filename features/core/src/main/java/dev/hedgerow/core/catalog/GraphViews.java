@@ -1,0 +1,184 @@
+package dev.hedgerow.core.catalog;
+
+import dev.hedgerow.api.Counts;
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.Release;
+import dev.hedgerow.api.Schema;
+import dev.hedgerow.columns.ObservedSchema;
+import dev.hedgerow.core.operation.OperationViews;
+import dev.hedgerow.core.route.ResponseFormats;
+import dev.hedgerow.database.RowSearch;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.query.Freshness;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Property;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Converts graphs, schemas, branches and commits to records of the API. */
+public final class GraphViews {
+    private GraphViews() {}
+
+    public static Graph graph(GraphResource.Summary summary) {
+        CatalogEntry entry = summary.entry();
+        return new Graph(
+                entry.id().value(),
+                entry.name(),
+                entry.tenant(),
+                ResponseFormats.time(entry.created().instant()),
+                summary.schemaVersion(),
+                Branch.MAIN,
+                summary.head().toString(),
+                summary.counts(),
+                Optional.of(freshness(summary.freshness())),
+                summary.lastOperation().map(OperationViews::withoutSteps),
+                summary.isHibernated());
+    }
+
+    public static Release.Freshness freshness(Freshness freshness) {
+        return new Release.Freshness(
+                ResponseFormats.word(freshness.state()),
+                freshness.head().toString(),
+                ResponseFormats.time(freshness.head().instant()),
+                freshness.visible().toString(),
+                ResponseFormats.time(freshness.visible().instant()),
+                freshness.behind(),
+                freshness.lag().toMillis());
+    }
+
+    public static Schema schema(SchemaResource.SchemaAt at) {
+        boolean isOpen = at.schema().isOpen();
+        var nodes =
+                new ArrayList<Schema.NodeType>(
+                        isOpen
+                                ? List.of()
+                                : at.schema().nodes().stream().map(GraphViews::node).toList());
+        var edges =
+                new ArrayList<Schema.EdgeType>(
+                        isOpen
+                                ? List.of()
+                                : at.schema().edges().stream().map(GraphViews::edge).toList());
+        Optional<Map<String, Long>> counts =
+                at.observed().map(observed -> observed(observed, nodes, edges)).or(at::counts);
+        return new Schema(
+                at.graph().entry().name(),
+                at.branch(),
+                at.commit().toString(),
+                at.schema().version(),
+                at.schema().toString(),
+                isOpen,
+                RowSearch.isSearchable(at.schema()),
+                at.captions(),
+                nodes,
+                edges,
+                counts);
+    }
+
+    /** Adds the labels and connections of an open graph as types, and returns their counts. */
+    private static Map<String, Long> observed(
+            ObservedSchema observed, List<Schema.NodeType> nodes, List<Schema.EdgeType> edges) {
+        var counts = new LinkedHashMap<String, Long>();
+        for (ObservedSchema.Label label : observed.labels()) {
+            nodes.add(
+                    new Schema.NodeType(
+                            label.name(),
+                            List.of(),
+                            properties(label.properties()),
+                            Optional.empty()));
+            counts.put(label.name(), label.count());
+        }
+        for (ObservedSchema.Connection each : observed.connections()) {
+            boolean isShared =
+                    counts.containsKey(each.type())
+                            || observed.connections().stream()
+                                            .filter(other -> other.type().equals(each.type()))
+                                            .count()
+                                    > 1;
+            String name =
+                    isShared ? String.join(":", each.from(), each.type(), each.to()) : each.type();
+            edges.add(
+                    new Schema.EdgeType(
+                            name,
+                            each.type(),
+                            true,
+                            List.of(),
+                            properties(each.properties()),
+                            Optional.empty(),
+                            each.from(),
+                            each.to()));
+            counts.put(name, each.count());
+        }
+        return counts;
+    }
+
+    private static List<Schema.Property> properties(Map<String, String> types) {
+        return types.entrySet().stream()
+                .map(each ->
+                        new Schema.Property(each.getKey(), each.getValue(), true, Optional.empty()))
+                .toList();
+    }
+
+    private static Schema.NodeType node(NodeType type) {
+        return new Schema.NodeType(type.name(), key(type), properties(type), type.description());
+    }
+
+    private static Schema.EdgeType edge(EdgeType type) {
+        return new Schema.EdgeType(
+                type.name(),
+                type.declaredName(),
+                type.isMulti(),
+                key(type),
+                properties(type),
+                type.description(),
+                type.from().name(),
+                type.to().name());
+    }
+
+    private static List<String> key(EntityType type) {
+        return type.key().stream().map(Property::name).toList();
+    }
+
+    private static List<Schema.Property> properties(EntityType type) {
+        return type.properties().stream()
+                .map(property ->
+                        new Schema.Property(
+                                property.name(),
+                                property.type().toString(),
+                                property.nullable(),
+                                property.description()))
+                .toList();
+    }
+
+    public static History.Commit commit(Commit commit, boolean readable) {
+        return new History.Commit(
+                commit.id().toString(),
+                commit.branch(),
+                commit.mergeParent().map(CommitTimestamp::toString),
+                ResponseFormats.time(commit.time()),
+                commit.actor(),
+                commit.message(),
+                counts(commit.counts()),
+                readable);
+    }
+
+    public static Map<String, Counts> counts(dev.hedgerow.graph.Counts counts) {
+        var view = new LinkedHashMap<String, Counts>();
+        counts.byType()
+                .forEach((type, count) ->
+                        view.put(
+                                type,
+                                new Counts(count.inserted(), count.updated(), count.deleted())));
+        view.remove(OpenRow.RETIRED);
+        return view;
+    }
+}

@@ -1,0 +1,469 @@
+package dev.hedgerow.core.catalog;
+
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Schema.ChangeGraphs;
+import dev.hedgerow.api.Schema.ChangeSchema;
+import dev.hedgerow.api.Schema.GraphPlan;
+import dev.hedgerow.api.Schema.GraphPlans;
+import dev.hedgerow.api.Schema.Plan;
+import dev.hedgerow.api.Schema.Step;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
+import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
+import dev.hedgerow.columns.ObservedSchema;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.operation.OperationResource;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.IdempotentExecutor;
+import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.route.Reply;
+import dev.hedgerow.core.route.Route;
+import dev.hedgerow.core.stored.GraphQueries;
+import dev.hedgerow.database.host.ApplySchema;
+import dev.hedgerow.database.host.ApplySchemaToGraphs;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.TypeCounts;
+import dev.hedgerow.database.host.UnfinishedChange;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** Shows, plans and applies the schemas of one graph or many. */
+public final class SchemaResource {
+    private static final String CHANGE_SCHEMA = "change the schema";
+    private static final String ERASE_DROPPED_VALUES = "erase dropped values";
+
+    private static final String CHANGE_MANY = "change the schema of many graphs";
+
+    /** The number of graphs that one request plans. */
+    private static final int GRAPHS_PAGE = 500;
+
+    /** The rows that a plan searches for obstacles; it also has a time limit. */
+    private static final long PLANNED_ROWS = 10_000_000;
+
+    /**
+     * The rows that are searched before an operation, which checks all anyway, and for each of many
+     * graphs.
+     */
+    private static final long SAMPLED_ROWS = 10_000;
+
+    private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(1);
+
+    private final Engine engine;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor once;
+    private final GraphResource graphs;
+    private final OperationResource operations;
+    private final ApplySchema applySchema;
+    private final ApplySchemaToGraphs applySchemaToGraphs;
+    private final UnfinishedChange unfinished;
+
+    public SchemaResource(
+            Engine engine,
+            Authorizer authorizer,
+            IdempotentExecutor once,
+            GraphResource graphs,
+            OperationResource operations) {
+        this.graphs = graphs;
+        this.operations = operations;
+        this.applySchemaToGraphs = new ApplySchemaToGraphs(engine.store(), engine.graphs());
+        this.unfinished = new UnfinishedChange(engine.operations());
+        this.engine = engine;
+        this.authorizer = authorizer;
+        this.once = once;
+        this.applySchema = engine.applySchema();
+    }
+
+    /**
+     * A schema at a view.
+     *
+     * @param counts nodes or edges by the name of their type; empty if they were not requested
+     * @param observed for an open graph, if counts were requested
+     */
+    record SchemaAt(
+            Graph graph,
+            String branch,
+            CommitTimestamp commit,
+            Schema schema,
+            Map<String, String> captions,
+            Optional<Map<String, Long>> counts,
+            Optional<ObservedSchema> observed) {}
+
+    /**
+     * A new schema for a branch.
+     *
+     * @param text in the schema language
+     * @param file the file name in error positions
+     * @param ifVersion the migration is rejected if the branch follows another version
+     * @param allowDataLoss whether what it drops is erased from all history
+     */
+    public record Change(
+            String branch,
+            String text,
+            String file,
+            Optional<Integer> ifVersion,
+            boolean allowDataLoss) {
+        /** Creates an unconditional change whose drops are soft. */
+        public Change(String branch, String text, String file) {
+            this(branch, text, file, Optional.empty(), false);
+        }
+
+        private static Change of(ChangeSchema body) {
+            return new Change(
+                    Parameters.branch(body.on()),
+                    body.schema(),
+                    body.file().filter(name -> !name.isEmpty()).orElse("schema"),
+                    body.ifVersion(),
+                    body.allowDataLoss().orElse(false));
+        }
+    }
+
+    /**
+     * The plan of a migration.
+     *
+     * @param version the version that the branch follows
+     * @param result the version after the migration; the same if nothing changes
+     * @param steps in order; empty if nothing changes
+     * @param details of each step that changes the schema
+     */
+    private record Migration(
+            int version,
+            int result,
+            List<String> steps,
+            List<SchemaMigrationResult.Assessment> details) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.replying(SchemaEndpoints.SHOW_SCHEMA, this::show),
+                Route.of(SchemaEndpoints.PLAN_SCHEMA, this::plan),
+                Route.replying(SchemaEndpoints.APPLY_SCHEMA, this::apply)
+                        .needs(Privilege.SCHEMA, CHANGE_SCHEMA)
+                        .onlyCommits(),
+                Route.of(SchemaEndpoints.PLAN_SCHEMAS, this::planGraphs),
+                Route.of(SchemaEndpoints.APPLY_SCHEMAS, this::applyToGraphs)
+                        .needs(Privilege.SCHEMA, CHANGE_SCHEMA)
+                        .auditedByItself());
+    }
+
+    private Reply show(Call call, ShowSchemaRequest request) {
+        ViewAddress at = Parameters.view(request.at());
+        Graph open =
+                authorizer.graph(
+                        call.principal(), Privilege.READ, "read a schema", request.graph());
+        try (GraphView view = open.view(at)) {
+            if (call.accepts("text/plain")) {
+                return Reply.text("text/plain; charset=utf-8", view.schema().toString());
+            }
+            return Reply.ok(
+                    GraphViews.schema(
+                            new SchemaAt(
+                                    open,
+                                    at.toString(),
+                                    view.commit(),
+                                    view.schema(),
+                                    GraphSettings.captions(engine.store(), open.id()),
+                                    request.counts()
+                                            ? Optional.of(
+                                                    TypeCounts.of(
+                                                            engine.queries().releases(),
+                                                            open,
+                                                            at,
+                                                            view))
+                                            : Optional.empty(),
+                                    request.counts() && view.schema().isOpen()
+                                            ? Optional.of(
+                                                    engine.queries()
+                                                            .observe(
+                                                                    open,
+                                                                    at,
+                                                                    call.principal().account(),
+                                                                    PLAN_TIMEOUT))
+                                            : Optional.empty())));
+        }
+    }
+
+    private Plan plan(Call call, SchemaRequest request) {
+        return plan(call.principal(), request.graph(), Change.of(request.body()), PLANNED_ROWS);
+    }
+
+    /** Previews a change. The search for obstacles takes its turns with queries. */
+    private Plan plan(Principal principal, String graph, Change change, long rowsMax) {
+        Graph open = authorizer.graph(principal, Privilege.READ, "plan a schema", graph);
+        return engine.queries()
+                .admit(
+                        principal.account(),
+                        PLAN_TIMEOUT,
+                        account ->
+                                account.bind(() ->
+                                        view(open, change, plan(open, change, rowsMax), account)));
+    }
+
+    private Plan view(Graph graph, Change change, Migration migration, ResourceAccount account) {
+        List<Violation> broken = List.of();
+        if (!migration.details().isEmpty()) {
+            try (GraphView view = graph.view(new ViewAddress.Head(change.branch()))) {
+                broken =
+                        GraphQueries.broken(
+                                engine.queries(),
+                                GraphQueries.all(view),
+                                view.schema(),
+                                Schemas.parse(change.file(), change.text()),
+                                account);
+            }
+        }
+        return new Plan(
+                graph.entry().name(),
+                change.branch(),
+                migration.version(),
+                migration.result(),
+                migration.steps(),
+                migration.details().stream()
+                        .map(step -> view(step, change.allowDataLoss()))
+                        .toList(),
+                migration.details().stream().flatMap(step -> step.first().stream()).toList(),
+                Optional.of(broken).filter(queries -> !queries.isEmpty()),
+                Optional.empty());
+    }
+
+    private static Step view(SchemaMigrationResult.Assessment step, boolean erases) {
+        SchemaStep.Category category = step.step().category();
+        return new Step(
+                step.step().toString(),
+                erases && category == SchemaStep.Category.SOFT_DROP
+                        ? "hard drop"
+                        : category.toString(),
+                step.rows(),
+                step.obstacles(),
+                step.complete());
+    }
+
+    private Migration plan(Graph graph, Change change, long rowsMax) {
+        var preview =
+                graph.planSchema(
+                        change.branch(), Schemas.parse(change.file(), change.text()), rowsMax);
+        return migration(graph, change, preview);
+    }
+
+    private Migration migration(Graph graph, Change change, SchemaMigrationResult.Preview preview) {
+        return new Migration(
+                preview.version(),
+                preview.result(),
+                steps(graph, change.branch(), preview),
+                change.allowDataLoss()
+                        ? preview.steps().stream()
+                                .map(step -> withErasure(graph, change.branch(), step))
+                                .toList()
+                        : preview.steps());
+    }
+
+    /** Adds what prevents the erasure of the values that a step drops. */
+    private SchemaMigrationResult.Assessment withErasure(
+            Graph graph, String branch, SchemaMigrationResult.Assessment step) {
+        if (step.step().category() != SchemaStep.Category.SOFT_DROP) {
+            return step;
+        }
+        try (var now = engine.store().snapshot()) {
+            List<Violation> all =
+                    engine.graphs()
+                            .erasure(graph.id(), "")
+                            .obstacles(now, branch, List.of(step.step()));
+            return new SchemaMigrationResult.Assessment(
+                    step.step(),
+                    step.rows(),
+                    all.size(),
+                    all.stream().limit(SchemaMigrationResult.Assessment.LISTED_MAX).toList(),
+                    true);
+        }
+    }
+
+    private List<String> steps(Graph graph, String branch, SchemaMigrationResult.Preview preview) {
+        if (!preview.steps().isEmpty()) {
+            return preview.steps().stream().map(each -> each.step().toString()).toList();
+        }
+        try (var now = engine.store().snapshot()) {
+            return unfinished
+                    .find(now, applySchema, graph.id().value(), branch, preview.version())
+                    .map(change -> "complete the change to version " + change.version())
+                    .stream()
+                    .toList();
+        }
+    }
+
+    /** Plans a page of graphs, so that a request is short whatever their number. */
+    private GraphPlans planGraphs(Call call, ChangeGraphs body) {
+        var entries = graphs.list(call.principal(), body.graphs(), body.after(), GRAPHS_PAGE);
+        var change = new Change(Branch.MAIN, body.schema(), body.source());
+        var groups = new GraphPlans.Groups();
+        for (CatalogEntry entry : entries) {
+            Plan plan = plan(call.principal(), entry.id().value(), change, SAMPLED_ROWS);
+            groups.add(
+                    new GraphPlan(
+                            plan.steps(),
+                            plan.refusals(),
+                            plan.brokenQueries(),
+                            List.of(entry.name())));
+        }
+        return new GraphPlans(
+                groups.plans(),
+                entries.size() == GRAPHS_PAGE
+                        ? Optional.of(entries.getLast().name())
+                        : Optional.empty());
+    }
+
+    /** Starts the migration of all graphs whose names match, as one operation. */
+    private Operation applyToGraphs(Call call, ChangeGraphs body) {
+        Principal principal = call.principal();
+        String pattern = body.graphs();
+        authorizer.checkTenant(principal, Privilege.SCHEMA, CHANGE_MANY);
+        var _ = Schemas.parse(body.source(), body.schema());
+        if (GraphLocator.matching(engine.cells().directory(), principal.tenant(), pattern)
+                .findAny()
+                .isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.GRAPH_NOT_FOUND, "No graph matches '%s'".formatted(pattern));
+        }
+        var request =
+                new ApplySchemaToGraphs.Request(
+                        principal.tenant(),
+                        pattern,
+                        body.schema(),
+                        Authorizer.allowsInTenant(principal, Privilege.ADMINISTER));
+        return operations.start(
+                call,
+                "apply schema to %s\n%s".formatted(pattern, body.schema()),
+                tx -> {
+                    OperationId id =
+                            engine.operations()
+                                    .enqueue(tx, applySchemaToGraphs, request, principal.origin());
+                    authorizer.audit().record(tx, principal, CHANGE_MANY, "", pattern, id.value());
+                    return id;
+                });
+    }
+
+    private Reply apply(Call call, SchemaRequest request) {
+        Plan plan = apply(call.principal(), request.graph(), Change.of(request.body()), call.key());
+        return Reply.json(plan.operation().isPresent() ? 202 : 200, plan);
+    }
+
+    /**
+     * Starts the migration of the branch to the schema, as an operation. If nothing changes, no
+     * operation starts. One that only adds types and properties has usually ended.
+     *
+     * @throws HedgerowException SCHEMA_INVALID if the text is invalid or the migration is
+     *     impossible, with every reason; PRECONDITION_FAILED if the branch follows another version
+     */
+    public Plan apply(Principal principal, String graph, Change change, Optional<String> key) {
+        Graph open =
+                authorizer.change(
+                        principal, Privilege.SCHEMA, CHANGE_SCHEMA, graph, change.branch());
+        // A plan can be made for a tag, but its operation would fail.
+        var _ = open.branch(change.branch());
+        if (change.allowDataLoss()) {
+            var _ = authorizer.checkAllBranches(principal, ERASE_DROPPED_VALUES, open.entry());
+            authorizer
+                    .audit()
+                    .announce(
+                            principal, ERASE_DROPPED_VALUES, open.entry().name(), change.branch());
+        } else if (!Authorizer.allows(principal, Privilege.ADMINISTER, open.entry())) {
+            // Conversions and indexes write rows. An administrator can make room with a change.
+            authorizer.checkStorage(principal);
+        }
+        String act =
+                "%s %s@%s\n%s"
+                        .formatted(
+                                change.allowDataLoss() ? "erase by schema" : "apply schema",
+                                open.id(),
+                                change.branch(),
+                                change.text());
+        var sampled = new AtomicReference<SchemaMigrationResult.@Nullable Preview>();
+        var result =
+                once.of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                act,
+                                tx -> begin(tx, principal, open, change, sampled));
+        List<String> lines = result.text().lines().toList();
+        return new Plan(
+                open.entry().name(),
+                change.branch(),
+                Integer.parseInt(lines.get(1)),
+                Integer.parseInt(lines.get(2)),
+                lines.subList(3, lines.size()),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Parameters.nonEmpty(Optional.of(lines.getFirst()))
+                        .map(id -> operations.show(principal, new OperationId(id))));
+    }
+
+    /**
+     * Returns the result for a repeated request: the operation, both versions, and a line for each
+     * step.
+     *
+     * @param sampled the plan of an earlier attempt. Sampling rows again would make each attempt so
+     *     long that the short additions of other callers overtake it.
+     */
+    private String begin(
+            Transaction tx,
+            Principal principal,
+            Graph graph,
+            Change change,
+            AtomicReference<SchemaMigrationResult.@Nullable Preview> sampled) {
+        Schema requested = Schemas.parse(change.file(), change.text());
+        SchemaMigrationResult.Preview preview = sampled.get();
+        if (preview == null
+                || ApplySchema.addsOnly(preview)
+                || preview.version() != graph.schema(change.branch()).version()) {
+            preview = graph.planSchema(change.branch(), requested, SAMPLED_ROWS);
+            sampled.set(preview);
+        }
+        Migration migration = migration(graph, change, preview);
+        ApplySchema.requirePossible(graph.entry().name(), migration.details());
+        String operation = "";
+        if (!migration.steps().isEmpty()) {
+            var request =
+                    new ApplySchema.Request(
+                            graph.id().value(),
+                            change.branch(),
+                            change.text(),
+                            change.ifVersion().orElse(0),
+                            ApplySchema.notAdditive(migration.details()),
+                            change.allowDataLoss());
+            operation =
+                    applySchema
+                            .start(tx, graph, request, requested, preview, principal.origin())
+                            .value();
+        }
+        var lines =
+                new ArrayList<>(
+                        List.of(
+                                operation,
+                                String.valueOf(migration.version()),
+                                String.valueOf(migration.result())));
+        migration.steps().forEach(step -> lines.add(step.replaceAll("\\R", " ")));
+        return String.join("\n", lines);
+    }
+}

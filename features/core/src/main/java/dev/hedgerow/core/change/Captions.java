@@ -1,0 +1,345 @@
+package dev.hedgerow.core.change;
+
+import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.Excerpts;
+import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.graph.EntityKey.NodeKey;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Node;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Values;
+import java.text.Normalizer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The captions of the nodes that some changes name. Nodes whose captions look the same get their
+ * keys, so that none can pose as another. Thread-safe once it is {@linkplain #complete complete}.
+ */
+public final class Captions {
+    /** The code points of a caption, without its ellipsis. */
+    public static final int LENGTH_MAX = 80;
+
+    private static final List<String> NAMING =
+            List.of(
+                    "name",
+                    "title",
+                    "label",
+                    "caption",
+                    "full_name",
+                    "display_name",
+                    "subject",
+                    "id");
+
+    /** Cyrillic and Greek letters, and digits, above the Latin letters that they resemble. */
+    private static final String CONFUSABLE = "авсеһніјкморԛѕтухԁԝαβεζηικμνορτυχϲ01il";
+
+    private static final String PROTOTYPES = "abcehhljkmopqstyxdwabezhlkmnoptyxcolll";
+
+    private static final Pattern IGNORED = Pattern.compile("[\\p{M}\\p{Z}]");
+
+    private final Map<String, String> properties;
+    private final Map<NodeKey, String> texts = new HashMap<>();
+    private final Map<NodeKey, String> labels = new HashMap<>();
+    private final Map<NodeKey, String> warnings = new HashMap<>();
+    private final Map<String, String> shared = new HashMap<>();
+    private final Set<NodeKey> ends = new LinkedHashSet<>();
+    private final Set<NodeKey> ambiguous = new HashSet<>();
+
+    /** The properties that have given captions or are unique, and the nodes that they name. */
+    private final Set<String> naming = new TreeSet<>();
+
+    private final Set<NodeKey> named = new HashSet<>();
+
+    /** The nodes that have their caption in the state before the changes too. */
+    private final Set<NodeKey> earlier = new HashSet<>();
+
+    /** Reads the nodes of the state before the changes. */
+    @FunctionalInterface
+    public interface Census {
+        /**
+         * @param captions of {@link #LENGTH_MAX} code points at most; nodes without any of them may
+         *     be skipped
+         * @param node gets the values of the properties of one node, as strings of that length
+         * @return false if it could not read all
+         */
+        boolean read(
+                Set<String> properties,
+                Set<String> captions,
+                Consumer<List<@Nullable Object>> node);
+    }
+
+    /**
+     * @param properties by label, the one that names its nodes
+     */
+    public Captions(Map<String, String> properties) {
+        this.properties = properties;
+    }
+
+    public void add(ChangedRow row) {
+        if (row.change().key() instanceof NodeKey node) {
+            texts.put(node, text(node, row.last()));
+            property(row.last())
+                    .filter(name -> !row.differing().contains(name) || row.after().isEmpty())
+                    .ifPresent(_ -> earlier.add(node));
+        } else {
+            ends.addAll(row.nodes());
+        }
+    }
+
+    /**
+     * Reads the ends of relationships that have not changed.
+     *
+     * @param views the first one that has a node names it
+     */
+    public Captions complete(List<GraphView> views) {
+        for (NodeKey end : ends) {
+            if (!texts.containsKey(end)) {
+                earlier.add(end);
+            }
+            texts.computeIfAbsent(
+                    end,
+                    _ ->
+                            views.stream()
+                                    .flatMap(view -> RowViews.find(view, end).stream())
+                                    .findFirst()
+                                    .map(node ->
+                                            text(
+                                                    end,
+                                                    ChangedRow.State.of(
+                                                            node.type(), node.values())))
+                                    .orElseGet(() -> Excerpts.cut(key(end), LENGTH_MAX)));
+        }
+        ends.clear();
+        var seen = new HashMap<String, NodeKey>();
+        texts.forEach((node, text) -> {
+            NodeKey other = seen.putIfAbsent(skeleton(text), node);
+            if (other != null) {
+                ambiguous.addAll(List.of(node, other));
+            }
+        });
+        return this;
+    }
+
+    /**
+     * Also gives their keys to the nodes whose captions other nodes of the graph have. If that
+     * cannot be found out, all get them.
+     */
+    public Captions distinguish(Census census) {
+        if (ambiguous.containsAll(named)) {
+            return this;
+        }
+        var counts = new HashMap<String, Integer>();
+        var wanted = new HashSet<String>();
+        for (NodeKey node : named) {
+            wanted.add(uncut(node));
+            counts.put(skeleton(uncut(node)), 0);
+        }
+        var columns = new TreeSet<>(naming);
+        columns.addAll(NAMING);
+        columns.addAll(properties.values());
+        boolean isComplete =
+                census.read(
+                        columns,
+                        wanted,
+                        values ->
+                                values.stream()
+                                        .filter(Objects::nonNull)
+                                        .map(value -> skeleton(String.valueOf(value)))
+                                        .distinct()
+                                        .forEach(each ->
+                                                counts.computeIfPresent(each, (_, n) -> n + 1)));
+        for (NodeKey node : named) {
+            int own = earlier.contains(node) ? 1 : 0;
+            if (!isComplete || counts.getOrDefault(skeleton(uncut(node)), 0) > own) {
+                ambiguous.add(node);
+            }
+        }
+        return this;
+    }
+
+    /** The caption without its ellipsis. */
+    private String uncut(NodeKey node) {
+        String text = text(node);
+        return text.codePointCount(0, text.length()) > LENGTH_MAX
+                ? text.substring(0, text.length() - 1)
+                : text;
+    }
+
+    /** A subset of the skeleton of Unicode TR 39. */
+    private static String skeleton(String text) {
+        var skeleton = new StringBuilder();
+        IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT)
+                .codePoints()
+                .forEach(letter -> {
+                    int place = CONFUSABLE.indexOf(letter);
+                    skeleton.appendCodePoint(place < 0 ? letter : PROTOTYPES.charAt(place));
+                });
+        return skeleton.toString();
+    }
+
+    /**
+     * The property that names a node: the configured one, a usual one, a unique one, or its main
+     * text.
+     */
+    Optional<String> property(ChangedRow.State node) {
+        Map<String, Object> values = node.properties();
+        Predicate<String> isSet =
+                name ->
+                        values.get(name) instanceof Number
+                                || (values.get(name) instanceof String text && !text.isBlank());
+        Predicate<String> isReadable =
+                isSet.and(
+                        name -> !ValueTexts.isIdentifier(Objects.requireNonNull(values.get(name))));
+        Comparator<String> byLength =
+                Comparator.comparingInt(name -> String.valueOf(values.get(name)).length());
+        return node.labels().stream()
+                .flatMap(label -> Stream.ofNullable(properties.get(label)))
+                .filter(isSet)
+                .findFirst()
+                .or(() -> NAMING.stream().filter(isReadable).findFirst())
+                .or(() -> node.unique().stream().filter(isReadable).min(byLength))
+                .or(() ->
+                        values.keySet().stream()
+                                .filter(name -> values.get(name) instanceof String)
+                                .filter(isReadable)
+                                .max(byLength))
+                // The generated id of an open graph looks like the application's own, and is not.
+                .or(() -> Stream.of("id", "uuid").filter(isSet).findFirst());
+    }
+
+    /** The caption of one node, whatever others have; empty if only its key names it. */
+    public Optional<String> name(ChangedRow.State node) {
+        return property(node)
+                .map(name -> Excerpts.cut(String.valueOf(node.properties().get(name)), LENGTH_MAX));
+    }
+
+    /** Whether a reader expects the caption of a node to be this property. */
+    boolean isUsual(ChangedRow node, String property) {
+        return NAMING.contains(property)
+                || node.last().labels().stream().map(properties::get).anyMatch(property::equals)
+                || (!node.isOpen() && node.last().unique().contains(property));
+    }
+
+    /** The {@link #line} of a changed node, and its earlier caption if an update replaces that. */
+    public String line(ChangedRow node) {
+        NodeKey key = node.nodes().getFirst();
+        return line(key)
+                + node.before()
+                        .flatMap(old -> property(old).map(old.properties()::get))
+                        .map(value -> Excerpts.cut(String.valueOf(value), LENGTH_MAX))
+                        .filter(old -> !old.equals(text(key)))
+                        .map(old -> " (was %s)".formatted(ValueTexts.of(old)))
+                        .orElse("");
+    }
+
+    private String text(NodeKey key, ChangedRow.State node) {
+        labels.put(key, shared.computeIfAbsent(node.label(), label -> label));
+        Optional<String> property = property(node);
+        String text = caption(key, node, property);
+        MixedScripts.of(Excerpts.cut(text, LENGTH_MAX))
+                .map(scripts -> "mixes " + scripts)
+                .or(() -> mixedKey(key.key(), node))
+                .ifPresent(warning -> warnings.put(key, warning));
+        // a key would only repeat a caption that is the key
+        if (property.isPresent() && !text.equals(key(key))) {
+            naming.add(property.get());
+            // Its caption can be what identifies another node.
+            node.unique().stream()
+                    .filter(name -> node.properties().get(name) instanceof String)
+                    .forEach(naming::add);
+            named.add(key);
+        }
+        return Excerpts.cut(text, LENGTH_MAX);
+    }
+
+    private static String caption(NodeKey key, ChangedRow.State node, Optional<String> property) {
+        return property.map(name -> String.valueOf(node.properties().get(name)))
+                .orElseGet(() -> key(key));
+    }
+
+    /** A warning about the first part of a row's key, or unique value, that mixes scripts. */
+    static Optional<String> mixedKey(List<Object> key, ChangedRow.State row) {
+        return Stream.concat(key.stream(), unique(row).values().stream())
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .flatMap(text ->
+                        MixedScripts.of(text)
+                                .map(scripts ->
+                                        "key %s mixes %s"
+                                                .formatted(
+                                                        ValueTexts.of(
+                                                                Excerpts.cut(text, LENGTH_MAX)),
+                                                        scripts))
+                                .stream())
+                .findFirst();
+    }
+
+    private static Map<String, Object> unique(ChangedRow.State row) {
+        var values = new TreeMap<String, Object>();
+        for (String name : row.unique()) {
+            Optional.ofNullable(row.properties().get(name))
+                    .ifPresent(value -> values.put(name, value));
+        }
+        return values;
+    }
+
+    /**
+     * What identifies a node for a reader, besides its key: the labels, the caption and the unique
+     * values. It does not depend on the nodes that were added.
+     */
+    public String identity(Node node) {
+        var state = ChangedRow.State.of(node.type(), node.values());
+        String caption = caption(node.entity(), state, property(state));
+        return ValueTexts.of(
+                List.of(state.label(), Excerpts.cut(caption, LENGTH_MAX), unique(state)));
+    }
+
+    private static String key(NodeKey node) {
+        return node.key().stream()
+                .map(each -> String.valueOf(Values.toJson(each, false)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The caption without its key, by which rows are ordered. */
+    public String text(NodeKey node) {
+        return Objects.requireNonNull(texts.get(node));
+    }
+
+    /** The label and the caption, with the key if it needs one. */
+    public String line(NodeKey node) {
+        return ChangeViews.text(of(node));
+    }
+
+    ChangeView.Caption of(NodeKey node) {
+        return new ChangeView.Caption(
+                labels.getOrDefault(node, ValueTexts.escaped(node.type())),
+                ValueTexts.escaped(text(node)),
+                Optional.of(node)
+                        .filter(ambiguous::contains)
+                        .map(_ ->
+                                (node.type().equals(OpenRow.NODE)
+                                                ? ""
+                                                : ValueTexts.escaped(node.type()))
+                                        + ValueTexts.of(node.key())),
+                Optional.ofNullable(warnings.get(node)));
+    }
+}
