@@ -1,6 +1,5 @@
 package dev.hedgerow.moves;
 
-import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.List;
 
@@ -10,15 +9,15 @@ import java.util.List;
  * @param graphs the root, then its subgraphs
  * @param peer the other cell of the move
  * @param since the last change or sign of life, by the store's time
- * @param detail of the state
+ * @param detail what the state records besides its name
  */
 public record Custody(
-        List<String> graphs, long epoch, State state, int peer, Instant since, Tuple detail) {
+        List<String> graphs, long epoch, State state, int peer, Instant since, Detail detail) {
     /** The role of a cell. */
     public enum State {
-        /** The owner. After an abort the detail is {@code (failure, message)}. */
+        /** The owner. After an abort it has a {@link Detail.AbortReason}. */
         ACTIVE,
-        /** The owner sends pages: {@code (bytes)}. */
+        /** The owner sends pages, and accepts writes. */
         COPYING,
         /** The owner rejects writes. */
         SEALED,
@@ -34,7 +33,7 @@ public record Custody(
         ABSENT,
         /** The destination removes an earlier copy. */
         CLEARING,
-        /** The destination stores pages: {@code (pages)}. */
+        /** The destination stores pages. */
         IMPORTING,
         /** The destination has everything, and waits for the decision. */
         STAGED;
@@ -50,6 +49,39 @@ public record Custody(
         boolean isReceiving() {
             return this == CLEARING || this == IMPORTING || this == STAGED;
         }
+    }
+
+    /** The part of a row that depends on its state. */
+    public sealed interface Detail {
+        Detail NONE = new None();
+
+        /** The state says everything. */
+        record None() implements Detail {}
+
+        /** In COPYING and SEALED: the bytes of the pages that were sent, as last reported. */
+        record Sent(long bytes) implements Detail {}
+
+        /**
+         * In IMPORTING and STAGED.
+         *
+         * @param pages how many are stored, which is also the number of the next one
+         * @param manifestNumber of the staged manifest, or {@link #NO_MANIFEST}
+         */
+        record Received(long pages, long manifestNumber) implements Detail {
+            static final long NO_MANIFEST = -1;
+        }
+
+        /**
+         * In ACTIVE, if the move of this epoch was aborted.
+         *
+         * @param failure the name of a {@code Failure}
+         */
+        record AbortReason(String failure, String message) implements Detail {}
+    }
+
+    /** Returns the detail, whose type the caller knows from the state. */
+    <T extends Detail> T detail(Class<T> type) {
+        return type.cast(detail);
     }
 
     public String root() {

@@ -4,15 +4,25 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody.Detail;
 import dev.hedgerow.moves.Custody.State;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
-import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 
-/** One attempt to send a graph, up to the commit point. It runs on one thread of the source. */
+/**
+ * One attempt to send a graph, up to the commit point: steps 1 to 6 of the package's overview. It
+ * runs on one thread of the source.
+ *
+ * <p>Writes must pause for as short a time as possible. So it pre-copies in passes, each of which
+ * sends what was written during the one before, and seals when little is left.
+ *
+ * <p>Any node can abort the move meanwhile, and does when this thread stops renewing its lease. So
+ * each transaction here first requires the epoch and the state that it expects, and fails with
+ * STALE_EPOCH otherwise. The {@link Sender} turns a failure into an abort.
+ */
 final class Departure {
     /** A pass of this size is short enough for the seal. */
     private static final long CAUGHT_UP_BYTES = 256 << 10;
@@ -27,14 +37,14 @@ final class Departure {
     private static final Duration BUSY_MAX = Duration.ofSeconds(30);
 
     private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
-    private static final Duration REPORT = Duration.ofSeconds(1);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
 
     private final MoveContext context;
     private final Store store;
     private final Clock clock;
     private Custody row;
-    private long pages;
-    private long bytes;
+    private long pagesSent;
+    private long bytesSent;
 
     Departure(MoveContext context, Custody row) {
         this.context = context;
@@ -46,43 +56,51 @@ final class Departure {
     /** Returns the monotonic time at which writes began to pause. */
     long run() {
         context.reached(Moves.Step.STARTED);
-        checkClocks();
-        while (!context.call(
-                        row,
-                        Message.Type.BEGIN,
-                        context.cell(),
-                        Tuple.ofAll(row.graphs()),
-                        store.transact(this::manifest),
-                        diskBytes())
-                .bool(0)) {
-            report();
+        requireCloseClocks();
+        while (!tryBegin()) {
+            renewLease();
         }
-        long begun = clock.nanos();
-        long paused;
+        long copyStart = clock.nanos();
+        long pauseStart;
         try (Transfers.Export export = context.transfers().export(context.extents(row))) {
             catchUp(export);
             context.reached(Moves.Step.COPIED);
-            Deadline deadline = clock.deadline(BUSY_MAX.plusNanos(clock.nanos() - begun));
-            for (paused = clock.nanos(); !seal(); paused = clock.nanos()) {
+            Deadline deadline = clock.deadline(BUSY_MAX.plusNanos(clock.nanos() - copyStart));
+            for (pauseStart = clock.nanos(); !trySeal(); pauseStart = clock.nanos()) {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
                             Failure.LOCKED,
                             "Operations, bulk loads or undelivered events keep the graph busy: wait for them, or cancel them");
                 }
                 clock.sleep(BUSY_PAUSE);
-                report();
+                renewLease();
                 catchUp(export);
             }
             context.reached(Moves.Step.SEALED);
             var _ = export.pass(this::send);
         }
-        for (int stage = 0; stage < STAGES_MAX; stage++) {
-            Tuple manifest = store.transact(this::manifest);
-            var _ = context.call(row, Message.Type.STAGE, pages, stage, manifest);
+        stageAndRelease();
+        return pauseStart;
+    }
+
+    /** Returns false while the destination is still removing an earlier copy. */
+    private boolean tryBegin() {
+        var begin =
+                new Message.Begin(
+                        context.cell(), row.graphs(), store.transact(this::manifest), diskBytes());
+        return context.call(row, begin).bool(0);
+    }
+
+    /** Prepares and commits, again if the manifest changes between the two. */
+    private void stageAndRelease() {
+        assert row.state() == State.SEALED : "a move stages only what can no longer be written";
+        for (int number = 0; number < STAGES_MAX; number++) {
+            Manifest manifest = store.transact(this::manifest);
+            var _ = context.call(row, new Message.Stage(pagesSent, number, manifest));
             context.reached(Moves.Step.PREPARED);
-            if (store.transact(tx -> release(tx, manifest))) {
+            if (store.transact(tx -> tryRelease(tx, manifest))) {
                 context.reached(Moves.Step.RELEASED);
-                return paused;
+                return;
             }
         }
         throw HedgerowException.of(
@@ -95,10 +113,10 @@ final class Departure {
      * Clock Synchronization", 1989). Only a time outside of that interval proves a difference, and
      * only a short interval excludes one.
      */
-    private void checkClocks() {
+    private void requireCloseClocks() {
         for (int reading = 0; reading < READINGS_MAX; reading++) {
             long asked = store.time().toEpochMilli();
-            long other = context.call(row, Message.Type.TIME).number(0);
+            long other = context.call(row, new Message.Time()).number(0);
             long answered = store.time().toEpochMilli();
             Duration skew = Duration.ofMillis(Math.max(asked - other, other - answered));
             if (skew.compareTo(SKEW_MAX) > 0) {
@@ -107,7 +125,7 @@ final class Departure {
                         "The clock of cell %d differs from the source's by %d s, and %d s are allowed: correct the wrong one"
                                 .formatted(row.peer(), skew.toSeconds(), SKEW_MAX.toSeconds()));
             }
-            report();
+            renewLease();
             if (answered - asked <= ROUND_TRIP_MAX.toMillis()) {
                 return;
             }
@@ -124,7 +142,11 @@ final class Departure {
                 .sum();
     }
 
+    /**
+     * Copies until a pass is small. Writers can be faster than the copy, so the passes are limited.
+     */
     private void catchUp(Transfers.Export export) {
+        assert row.state() == State.COPYING : "only one pass runs while writes pause";
         int passes = 1;
         while (export.pass(this::send) > CAUGHT_UP_BYTES && passes < PASSES_MAX) {
             passes++;
@@ -132,17 +154,21 @@ final class Departure {
     }
 
     private void send(byte[] page) {
-        var _ = context.call(row, Message.Type.PAGE, pages++, page);
-        bytes += page.length;
-        report();
+        var _ = context.call(row, new Message.Page(pagesSent++, page));
+        bytesSent += page.length;
+        renewLease();
     }
 
     /** Renews the lease of this thread, and fails if the move was aborted. */
-    private void report() {
-        if (row.state() == State.COPYING && context.isOlder(row, REPORT)) {
+    private void renewLease() {
+        if (row.state() == State.COPYING && context.isOlder(row, RENEWAL_INTERVAL)) {
             row =
                     store.transact(tx ->
-                            context.advance(tx, require(tx, State.COPYING), State.COPYING, bytes));
+                            context.advance(
+                                    tx,
+                                    require(tx, State.COPYING),
+                                    State.COPYING,
+                                    new Detail.Sent(bytesSent)));
         }
     }
 
@@ -150,7 +176,10 @@ final class Departure {
         return MoveContext.require(reader, row.root(), row.epoch(), state);
     }
 
-    private boolean seal() {
+    /**
+     * Stops the writes. Returns false while an operation, a bulk load or other work is in flight.
+     */
+    private boolean trySeal() {
         try {
             row =
                     store.transact(tx -> {
@@ -160,7 +189,7 @@ final class Departure {
                             return now;
                         }
                         context.extents(now).forEach(each -> context.transfers().seal(tx, each));
-                        return context.advance(tx, now, State.SEALED, bytes);
+                        return context.advance(tx, now, State.SEALED, new Detail.Sent(bytesSent));
                     });
         } catch (HedgerowException e) {
             if (e.failure() != Failure.LOCKED) {
@@ -170,31 +199,35 @@ final class Departure {
         return row.state() == State.SEALED;
     }
 
-    /** {@code (state, history, cells with copies)} of each graph. */
-    private Tuple manifest(Reader reader) {
-        return Tuple.ofAll(
-                row.graphs().stream()
-                        .map(graph ->
-                                Tuple.of(
-                                        context.cargo().state(reader, graph),
-                                        context.transfers()
-                                                .history(reader, context.cargo().extent(graph)),
-                                        Tuple.ofAll(MoveContext.copies(reader, graph))))
-                        .toList());
+    private Manifest manifest(Reader reader) {
+        return Manifest.of(
+                row.graphs().stream().map(graph -> manifestEntry(reader, graph)).toList());
     }
 
-    /** The seal does not cover the manifest, so it is validated here. */
-    private boolean release(Transaction tx, Tuple staged) {
+    private Manifest.Entry manifestEntry(Reader reader, String graph) {
+        return new Manifest.Entry(
+                context.cargo().state(reader, graph),
+                context.transfers().history(reader, context.cargo().extent(graph)),
+                MoveContext.copies(reader, graph));
+    }
+
+    /**
+     * The commit point. The seal does not cover the manifest, so this returns false if it differs
+     * from the staged one.
+     */
+    private boolean tryRelease(Transaction tx, Manifest staged) {
         Custody sealed = require(tx, State.SEALED);
         if (!manifest(tx).equals(staged)) {
             return false;
         }
+        assert sealed.graphs().equals(row.graphs()) && sealed.peer() == row.peer()
+                : "a move releases the graphs that it has copied, to the cell that has them";
         for (String graph : sealed.graphs()) {
             context.cargo().release(tx, graph, sealed.peer());
-            // signals the watches of the graph
+            // Sealing again signals the watches of the graph.
             context.transfers().seal(tx, context.cargo().extent(graph));
         }
-        context.advance(tx, sealed, State.RELEASED);
+        context.advance(tx, sealed, State.RELEASED, Detail.NONE);
         return true;
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.moves;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody.Detail;
 import dev.hedgerow.moves.Custody.State;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -39,16 +40,40 @@ record MoveContext(
     }
 
     static Optional<Custody> find(Reader reader, String root) {
-        return reader.get(key(root))
-                .map(entry ->
-                        entry.record(row ->
-                                new Custody(
-                                        Message.strings(row.tuple(0)),
-                                        row.number(1),
-                                        State.valueOf(row.string(2)),
-                                        Math.toIntExact(row.number(3)),
-                                        Instant.ofEpochMilli(row.number(4)),
-                                        row.tuple(5))));
+        return reader.get(key(root)).map(entry -> entry.record(MoveContext::decode));
+    }
+
+    private static Custody decode(Tuple row) {
+        State state = State.valueOf(row.string(2));
+        return new Custody(
+                Message.strings(row.tuple(0)),
+                row.number(1),
+                state,
+                Math.toIntExact(row.number(3)),
+                Instant.ofEpochMilli(row.number(4)),
+                decode(state, row.tuple(5)));
+    }
+
+    private static Detail decode(State state, Tuple detail) {
+        return switch (state) {
+            case COPYING, SEALED -> new Detail.Sent(detail.number(0));
+            case IMPORTING, STAGED -> new Detail.Received(detail.number(0), detail.number(1));
+            case ACTIVE ->
+                    detail.size() == 0
+                            ? Detail.NONE
+                            : new Detail.AbortReason(detail.string(0), detail.string(1));
+            case RELEASED, RETAINED, DROPPING, DROPPED, ABSENT, CLEARING -> Detail.NONE;
+        };
+    }
+
+    private static Tuple encode(Detail detail) {
+        return switch (detail) {
+            case Detail.None() -> Tuple.of();
+            case Detail.Sent(long bytes) -> Tuple.of(bytes);
+            case Detail.Received(long pages, long manifestNumber) ->
+                    Tuple.of(pages, manifestNumber);
+            case Detail.AbortReason(String failure, String message) -> Tuple.of(failure, message);
+        };
     }
 
     /** Fails with STALE_EPOCH unless the row has the epoch and one of the states. */
@@ -65,7 +90,7 @@ record MoveContext(
     }
 
     Custody put(
-            Transaction tx, List<String> graphs, long epoch, State state, int peer, Tuple detail) {
+            Transaction tx, List<String> graphs, long epoch, State state, int peer, Detail detail) {
         var row = new Custody(graphs, epoch, state, peer, store.time(), detail);
         tx.put(
                 key(row.root()),
@@ -76,7 +101,7 @@ record MoveContext(
                                 state.name(),
                                 peer,
                                 row.since().toEpochMilli(),
-                                detail)));
+                                encode(detail))));
         Key pending = SPACE.key("pending", row.root());
         if (state == State.ACTIVE || state == State.ABSENT) {
             tx.delete(pending);
@@ -86,8 +111,8 @@ record MoveContext(
         return row;
     }
 
-    Custody advance(Transaction tx, Custody row, State next, Object... detail) {
-        return put(tx, row.graphs(), row.epoch(), next, row.peer(), Tuple.of(detail));
+    Custody advance(Transaction tx, Custody row, State next, Detail detail) {
+        return put(tx, row.graphs(), row.epoch(), next, row.peer(), detail);
     }
 
     static void recordCopy(Transaction tx, String graph, long cell) {
@@ -136,8 +161,11 @@ record MoveContext(
         settings.failpoints().reached(step);
     }
 
-    Tuple call(int to, Message.Type type, String root, long epoch, Object... body) {
-        byte[] message = new Message(type, root, epoch, Tuple.of(body)).encode();
+    /**
+     * Sends a message, at most three times while the cell is unavailable, and returns the answer.
+     */
+    Tuple call(int to, String root, long epoch, Message.Body body) {
+        byte[] message = new Message(root, epoch, body).encode();
         for (int attempt = 1; ; attempt++) {
             try {
                 return Tuple.decode(calls.call(to, message));
@@ -150,7 +178,7 @@ record MoveContext(
         }
     }
 
-    Tuple call(Custody row, Message.Type type, Object... body) {
-        return call(row.peer(), type, row.root(), row.epoch(), body);
+    Tuple call(Custody row, Message.Body body) {
+        return call(row.peer(), row.root(), row.epoch(), body);
     }
 }

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody.Detail;
 import dev.hedgerow.moves.Custody.State;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -22,7 +23,15 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The moves of one cell, on one of its nodes. Thread-safe; several nodes can work on the same rows.
+ * The moves of one cell, on one of its nodes. The package's overview has the protocol.
+ *
+ * <p>It has three roles. {@link #start}, {@link #status} and {@link #abort} are the client, which
+ * calls the source. {@link #handle} is the server, for both ends. {@link #settle} is the recovery:
+ * each state has a timeout and a next step, which needs nothing but the row. So a crash, a lost
+ * message and the cleanup after a successful move all take the same path.
+ *
+ * <p>Thread-safe. Several nodes can work on the same rows, because each step checks the row in its
+ * transaction.
  */
 public final class Moves {
     private static final System.Logger LOG = System.getLogger(Moves.class.getName());
@@ -32,8 +41,11 @@ public final class Moves {
     private final Sender sender;
     private final Receiver receiver;
 
-    /** The cells with which this node settles now, and its own for drops. */
-    private final Set<Integer> busy = ConcurrentHashMap.newKeySet();
+    /**
+     * The cells for which a thread of {@link #settle} runs. One for each peer, and one for local
+     * drops, so an unreachable cell delays no other.
+     */
+    private final Set<Integer> settlingCells = ConcurrentHashMap.newKeySet();
 
     private final Set<Custody> evicted = ConcurrentHashMap.newKeySet();
 
@@ -104,23 +116,20 @@ public final class Moves {
      *     aborted
      */
     public MoveStatus start(int from, List<String> graphs, long epoch, int to) {
-        return Message.status(
-                context.call(
-                        from,
-                        Message.Type.START,
-                        graphs.getFirst(),
-                        epoch,
-                        Tuple.ofAll(graphs),
-                        to));
+        return askSource(from, graphs.getFirst(), epoch, new Message.Start(graphs, to));
     }
 
     public MoveStatus status(int from, String root, long epoch) {
-        return Message.status(context.call(from, Message.Type.STATUS, root, epoch));
+        return askSource(from, root, epoch, new Message.Status());
     }
 
     /** Aborts a move unless it has passed its commit point. */
     public MoveStatus abort(int from, String root, long epoch) {
-        return Message.status(context.call(from, Message.Type.ABORT, root, epoch));
+        return askSource(from, root, epoch, new Message.Abort());
+    }
+
+    private MoveStatus askSource(int source, String root, long epoch, Message.Body request) {
+        return Message.decodeStatus(context.call(source, root, epoch, request));
     }
 
     /** Answers a message of {@link CellCalls}. */
@@ -128,30 +137,24 @@ public final class Moves {
         Message message = Message.decode(request);
         String root = message.root();
         long epoch = message.epoch();
-        Tuple body = message.body();
         Tuple answer = Tuple.of();
-        switch (message.type()) {
-            case START ->
+        switch (message.body()) {
+            case Message.Start(var graphs, int destination) ->
+                    answer = Message.encodeStatus(sender.start(graphs, epoch, destination));
+            case Message.Status() -> answer = Message.encodeStatus(sender.status(root, epoch));
+            case Message.Abort() ->
                     answer =
-                            Message.answer(
-                                    sender.start(
-                                            Message.strings(body.tuple(0)),
-                                            epoch,
-                                            Math.toIntExact(body.number(1))));
-            case STATUS -> answer = Message.answer(sender.status(root, epoch));
-            case ABORT ->
-                    answer =
-                            Message.answer(
+                            Message.encodeStatus(
                                     sender.abort(
                                             root,
                                             epoch,
                                             Failure.CANCELLED,
                                             "The move was cancelled"));
-            case TIME -> answer = Tuple.of(context.store().time().toEpochMilli());
-            case BEGIN -> answer = Tuple.of(receiver.begin(message));
-            case PAGE -> receiver.page(message);
-            case STAGE -> receiver.stage(message);
-            case ACTIVATE -> receiver.activate(root, epoch, body.stamp(0));
+            case Message.Time() -> answer = Tuple.of(store.time().toEpochMilli());
+            case Message.Begin begin -> answer = Tuple.of(receiver.begin(root, epoch, begin));
+            case Message.Page page -> receiver.storePage(root, epoch, page);
+            case Message.Stage stage -> receiver.stage(root, epoch, stage);
+            case Message.Activate(var released) -> receiver.activate(root, epoch, released);
         }
         return answer.encode();
     }
@@ -199,7 +202,7 @@ public final class Moves {
             context.transfers().seal(tx, context.cargo().extent(graph));
             MoveContext.recordRoot(tx, graph, root);
         }
-        context.put(tx, graphs, epoch, State.RETAINED, owner, Tuple.of());
+        context.put(tx, graphs, epoch, State.RETAINED, owner, Detail.NONE);
     }
 
     /**
@@ -253,24 +256,26 @@ public final class Moves {
                             rows.add(custody(now, each.key().tuple().string(1)).orElseThrow()));
         }
         evicted.retainAll(rows);
-        var lanes = new TreeMap<Integer, List<Custody>>();
+        var dueByCell = new TreeMap<Integer, List<Custody>>();
         for (Custody row : rows) {
             if (!row.state().isOwner() && !row.state().isReceiving() && evicted.add(row)) {
                 row.graphs().forEach(context.cargo()::evict);
             }
-            if (!leads || !context.isOlder(row, patience(row.state()))) {
+            if (!leads || !context.isOlder(row, timeout(row.state()))) {
                 continue;
             }
             if (row.state().isSending()) {
-                attempt(row);
+                tryNextStep(row);
             } else {
                 boolean isLocal = row.state() == State.DROPPING || row.state() == State.DROPPED;
-                lanes.computeIfAbsent(isLocal ? context.cell() : row.peer(), _ -> new ArrayList<>())
+                dueByCell
+                        .computeIfAbsent(
+                                isLocal ? context.cell() : row.peer(), _ -> new ArrayList<>())
                         .add(row);
             }
         }
-        lanes.forEach((cell, due) -> {
-            if (busy.add(cell)) {
+        dueByCell.forEach((cell, due) -> {
+            if (settlingCells.add(cell)) {
                 var _ =
                         context.environment()
                                 .threads()
@@ -278,9 +283,9 @@ public final class Moves {
                                         "graph-moves",
                                         () -> {
                                             try {
-                                                due.forEach(this::attempt);
+                                                due.forEach(this::tryNextStep);
                                             } finally {
-                                                busy.remove(cell);
+                                                settlingCells.remove(cell);
                                             }
                                         });
             }
@@ -288,7 +293,8 @@ public final class Moves {
         return !rows.isEmpty();
     }
 
-    private Duration patience(State state) {
+    /** How long a row stays in a state before {@link #settle} takes its next step. */
+    private Duration timeout(State state) {
         Settings settings = context.settings();
         return switch (state) {
             case COPYING -> settings.lease();
@@ -298,17 +304,17 @@ public final class Moves {
         };
     }
 
-    private void attempt(Custody row) {
+    private void tryNextStep(Custody row) {
         try {
             if (row.state() != State.RETAINED || context.cargo().mayDrop(row)) {
-                step(row);
+                takeNextStep(row);
             }
         } catch (HedgerowException e) {
             LOG.log(System.Logger.Level.DEBUG, "The move of " + row.root() + " continues later", e);
         }
     }
 
-    private void step(Custody row) {
+    private void takeNextStep(Custody row) {
         switch (row.state()) {
             case COPYING, SEALED -> {
                 var _ =
@@ -321,28 +327,30 @@ public final class Moves {
             }
             case RELEASED -> {
                 if (context.calls().isRemoved(row.peer())) {
-                    change(row, State.RETAINED, _ -> {});
+                    transition(row, State.RETAINED, _ -> {});
                 } else {
-                    sender.handOver(row);
+                    sender.activateDestination(row);
                 }
             }
             case CLEARING, IMPORTING, STAGED -> {
                 if (context.calls().isRemoved(row.peer())
                         || status(row.peer(), row.root(), row.epoch())
                                 instanceof MoveStatus.Aborted) {
-                    hide(row);
+                    beginDrop(row);
                 }
             }
-            case RETAINED -> hide(row);
+            case RETAINED -> beginDrop(row);
             case DROPPING -> {
                 context.extents(row)
                         .forEach(each ->
-                                context.transfers().drop(each).run(tx -> unchanged(tx, row)));
+                                context.transfers()
+                                        .drop(each)
+                                        .run(tx -> requireUnchanged(tx, row)));
                 context.reached(Step.DROPPED);
-                change(row, State.DROPPED, _ -> {});
+                transition(row, State.DROPPED, _ -> {});
             }
             case DROPPED ->
-                    change(
+                    transition(
                             row,
                             State.ABSENT,
                             tx ->
@@ -352,8 +360,8 @@ public final class Moves {
         }
     }
 
-    private void hide(Custody row) {
-        change(
+    private void beginDrop(Custody row) {
+        transition(
                 row,
                 State.DROPPING,
                 tx -> {
@@ -363,7 +371,7 @@ public final class Moves {
         context.reached(Step.HIDDEN);
     }
 
-    private static void unchanged(Transaction tx, Custody row) {
+    private static void requireUnchanged(Transaction tx, Custody row) {
         if (!MoveContext.require(tx, row.root(), row.epoch(), row.state())
                 .graphs()
                 .equals(row.graphs())) {
@@ -371,12 +379,13 @@ public final class Moves {
         }
     }
 
-    private void change(Custody row, State next, Consumer<Transaction> effect) {
+    /** Compare-and-set of a row, in one transaction with the effect of the new state. */
+    private void transition(Custody row, State next, Consumer<Transaction> effect) {
         var _ =
                 store.transact(tx -> {
-                    unchanged(tx, row);
+                    requireUnchanged(tx, row);
                     effect.accept(tx);
-                    return context.advance(tx, row, next);
+                    return context.advance(tx, row, next, Detail.NONE);
                 });
     }
 
@@ -401,7 +410,7 @@ public final class Moves {
                         "Cell %d owns the graph %s".formatted(context.cell(), graph));
             }
             try {
-                step(row);
+                takeNextStep(row);
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.STALE_EPOCH) {
                     throw e;

@@ -5,6 +5,8 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody.Detail;
+import dev.hedgerow.moves.Custody.Detail.Received;
 import dev.hedgerow.moves.Custody.State;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -14,6 +16,7 @@ import dev.hedgerow.store.Tuple;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,49 +27,82 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
-/** The destination of moves. */
+/**
+ * The destination of moves: the participant of their two-phase commit.
+ *
+ * <p>Any node of the cell can get a message, and get it twice or late. So the protocol's state is
+ * the {@link Custody} row, which each handler checks in the transaction of its effect:
+ *
+ * <pre>
+ * begin      no row, or a lower epoch  →  CLEARING  →  IMPORTING
+ * storePage  IMPORTING                 →  IMPORTING, with one more page
+ * stage      IMPORTING or STAGED       →  STAGED, with a newer manifest
+ * activate   STAGED                    →  ACTIVE
+ * </pre>
+ *
+ * <p>The extents are hidden from {@code begin} until {@code activate}, so nobody reads a partial
+ * copy. Every reason to reject a graph is checked by {@code stage} at the latest, because the
+ * source commits on its answer. Thread-safe.
+ */
 final class Receiver {
 
     /** How long one message works on the removal of an earlier copy. */
     private static final Duration CLEAR_MAX = Duration.ofSeconds(2);
 
-    private static final int PART_BYTES = 512 << 10;
-    private static final int UNFINISHED_MAX = 100;
+    private static final int CHUNK_BYTES = 512 << 10;
+    private static final int UNFINISHED_DROPS_MAX = 100;
 
     private final MoveContext context;
     private final Store store;
 
-    /** Removals that the next message continues. Without an entry, it begins again. */
-    private final Map<Attempt, Queue<Transfers.Drop>> unfinished = new ConcurrentHashMap<>();
+    /**
+     * The removals that the next Begin resumes. It is only a cache: without an entry, the removal
+     * scans from the start.
+     */
+    private final Map<MoveId, Queue<Transfers.Drop>> unfinishedDrops = new ConcurrentHashMap<>();
 
-    private record Attempt(String root, long epoch) {}
+    private record MoveId(String root, long epoch) {}
 
     Receiver(MoveContext context) {
         this.context = context;
         store = context.store();
     }
 
-    /** The body is {@code (source, graphs, manifest, bytes)}. Returns whether pages can follow. */
-    boolean begin(Message message) {
-        Tuple body = message.body();
-        List<String> graphs = Message.strings(body.tuple(1));
-        checkRoom(body.number(3));
-        Custody row = store.transact(tx -> claim(tx, message, graphs));
+    /**
+     * Claims the graphs for a move, and removes what this cell still has of them. That can take
+     * longer than a call may, so the source repeats the message.
+     *
+     * @return whether pages can follow
+     * @throws HedgerowException DISK_FULL; ALREADY_EXISTS; LOCKED; STALE_EPOCH; those of {@link
+     *     Cargo#accept}
+     */
+    boolean begin(String root, long epoch, Message.Begin begin) {
+        List<String> graphs = begin.graphs();
+        assert graphs.getFirst().equals(root) : "a move lists its root first";
+        requireRoom(begin.diskBytes());
+        Custody row = store.transact(tx -> claim(tx, root, epoch, begin));
         if (row.state() != State.CLEARING) {
             return true;
         }
         context.reached(Moves.Step.CLAIMED);
         try {
-            clear(row);
+            dropEarlierCopy(row);
             return store.transact(tx -> {
                 var _ = MoveContext.require(tx, row.root(), row.epoch(), State.CLEARING);
+                assert row.graphs().containsAll(graphs) : "only claimed graphs are imported";
+                // These were subgraphs of the earlier copy, and do not arrive again.
                 row.graphs().stream()
                         .filter(graph -> !graphs.contains(graph))
                         .forEach(graph ->
                                 context.transfers().forget(tx, context.cargo().extent(graph)));
-                context.put(tx, graphs, row.epoch(), State.IMPORTING, row.peer(), Tuple.of(0, -1));
+                context.put(
+                        tx,
+                        graphs,
+                        row.epoch(),
+                        State.IMPORTING,
+                        row.peer(),
+                        new Received(0, Received.NO_MANIFEST));
                 return true;
             });
         } catch (HedgerowException e) {
@@ -78,11 +114,11 @@ final class Receiver {
     }
 
     /** Removes an earlier copy; fails with DEADLINE_EXCEEDED if a part of it is left. */
-    private void clear(Custody row) {
-        var attempt = new Attempt(row.root(), row.epoch());
+    private void dropEarlierCopy(Custody row) {
+        var move = new MoveId(row.root(), row.epoch());
         Queue<Transfers.Drop> drops =
                 Objects.requireNonNullElseGet(
-                        unfinished.remove(attempt),
+                        unfinishedDrops.remove(move),
                         () ->
                                 new ArrayDeque<>(
                                         context.extents(row).stream()
@@ -98,6 +134,8 @@ final class Receiver {
                             var _ =
                                     MoveContext.require(
                                             tx, row.root(), row.epoch(), State.CLEARING);
+                            // The first transaction always runs, so that each message makes
+                            // progress.
                             if (steps.getAndIncrement() > 0 && deadline.passed(clock)) {
                                 throw HedgerowException.of(Failure.DEADLINE_EXCEEDED);
                             }
@@ -105,15 +143,15 @@ final class Receiver {
             }
         } catch (HedgerowException e) {
             // aborted moves leave their entries behind
-            if (unfinished.size() >= UNFINISHED_MAX) {
-                unfinished.clear();
+            if (unfinishedDrops.size() >= UNFINISHED_DROPS_MAX) {
+                unfinishedDrops.clear();
             }
-            unfinished.put(attempt, drops);
+            unfinishedDrops.put(move, drops);
             throw e;
         }
     }
 
-    private void checkRoom(long bytes) {
+    private void requireRoom(long bytes) {
         if (!store.hasRoom() || context.settings().freeBytes().getAsLong() < 2 * bytes) {
             throw HedgerowException.of(
                     Failure.DISK_FULL,
@@ -122,39 +160,38 @@ final class Receiver {
         }
     }
 
-    /** The sender owns the graph in a higher epoch, so whatever this cell has of it is obsolete. */
-    private Custody claim(Transaction tx, Message message, List<String> graphs) {
-        Optional<Custody> before = MoveContext.find(tx, message.root());
-        if (before.filter(row -> row.epoch() >= message.epoch()).isPresent()) {
-            return MoveContext.require(
-                    tx, message.root(), message.epoch(), State.CLEARING, State.IMPORTING);
+    /**
+     * Hides the arriving graphs and those of an earlier copy, and returns the row that lists both.
+     * The source owns the graph in a higher epoch, so whatever this cell has of it is obsolete. A
+     * repeated message changes nothing.
+     */
+    private Custody claim(Transaction tx, String root, long epoch, Message.Begin begin) {
+        List<String> graphs = begin.graphs();
+        Optional<Custody> before = MoveContext.find(tx, root);
+        if (before.filter(row -> row.epoch() >= epoch).isPresent()) {
+            return MoveContext.require(tx, root, epoch, State.CLEARING, State.IMPORTING);
         }
         var all = new LinkedHashSet<>(graphs);
         before.ifPresent(row -> all.addAll(row.graphs()));
         if (all.stream().anyMatch(graph -> context.cargo().exists(tx, graph))) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "Cell %d has the graph %s already".formatted(context.cell(), message.root()));
+                    "Cell %d has the graph %s already".formatted(context.cell(), root));
         }
-        var _ = accepted(tx, graphs, message.body().tuple(2));
-        all.forEach(graph -> takeOver(tx, graph, message));
+        var _ = accept(tx, graphs, begin.manifest());
+        all.forEach(graph -> reassignToRoot(tx, graph, root));
         all.forEach(graph -> context.transfers().hide(tx, context.cargo().extent(graph)));
-        MoveContext.eraseStaged(tx, message.root());
+        MoveContext.eraseStaged(tx, root);
         return context.put(
-                tx,
-                List.copyOf(all),
-                message.epoch(),
-                State.CLEARING,
-                Math.toIntExact(message.body().number(0)),
-                Tuple.of());
+                tx, List.copyOf(all), epoch, State.CLEARING, begin.source(), Detail.NONE);
     }
 
     /**
      * A subgraph can become a root. Then the row of its former parent must not drop it any more.
      */
-    private void takeOver(Transaction tx, String graph, Message message) {
+    private void reassignToRoot(Transaction tx, String graph, String root) {
         MoveContext.governing(tx, graph)
-                .filter(other -> !other.root().equals(message.root()))
+                .filter(other -> !other.root().equals(root))
                 .ifPresent(other -> {
                     if (other.root().equals(graph)
                             || other.state().isReceiving()
@@ -172,92 +209,127 @@ final class Receiver {
                             other.peer(),
                             other.detail());
                 });
-        MoveContext.recordRoot(tx, graph, message.root());
+        MoveContext.recordRoot(tx, graph, root);
     }
 
-    private Tuple accepted(Reader reader, List<String> graphs, Tuple manifest) {
-        return Tuple.ofAll(
-                IntStream.range(0, graphs.size())
-                        .mapToObj(i ->
-                                Tuple.of(
-                                                context.cargo()
-                                                        .accept(
-                                                                reader,
-                                                                graphs.get(i),
-                                                                manifest.tuple(i).tuple(0)))
-                                        .with(manifest.tuple(i).from(1)))
-                        .toList());
+    /**
+     * Converts the source's manifest to what this cell can install, or throws if it cannot take a
+     * graph.
+     */
+    private Manifest accept(Reader reader, List<String> graphs, Manifest offered) {
+        assert offered.size() == graphs.size() : "a manifest has one entry for each graph";
+        var entries = new ArrayList<Manifest.Entry>();
+        for (int i = 0; i < graphs.size(); i++) {
+            Manifest.Entry entry = offered.entry(i);
+            entries.add(
+                    entry.withState(context.cargo().accept(reader, graphs.get(i), entry.state())));
+        }
+        return Manifest.of(entries);
     }
 
-    /** The body is {@code (number, page)}. */
-    void page(Message message) {
-        long number = message.body().number(0);
-        Function<Transaction, Custody> current =
-                tx -> MoveContext.require(tx, message.root(), message.epoch(), State.IMPORTING);
+    /**
+     * Stores the next page and counts it, in one transaction. It ignores a duplicate.
+     *
+     * @throws HedgerowException CORRUPT if an earlier page is missing; STALE_EPOCH
+     */
+    void storePage(String root, long epoch, Message.Page page) {
+        Function<Transaction, Custody> importing =
+                tx -> MoveContext.require(tx, root, epoch, State.IMPORTING);
         context.transfers()
                 .store(
-                        context.extents(store.transact(current)),
-                        message.body().bytes(1),
+                        context.extents(store.transact(importing)),
+                        page.content(),
                         tx -> {
-                            Custody row = current.apply(tx);
-                            if (number < row.detail().number(0)) {
+                            Custody row = importing.apply(tx);
+                            Received received = row.detail(Received.class);
+                            assert received.manifestNumber() == Received.NO_MANIFEST
+                                    : "pages precede the manifest";
+                            if (page.number() < received.pages()) {
                                 return false;
                             }
-                            requirePages(row, number);
-                            context.advance(tx, row, State.IMPORTING, number + 1, -1);
+                            requirePages(row, page.number());
+                            context.advance(
+                                    tx,
+                                    row,
+                                    State.IMPORTING,
+                                    new Received(page.number() + 1, Received.NO_MANIFEST));
                             return true;
                         });
         context.reached(Moves.Step.STORED);
     }
 
     private static void requirePages(Custody row, long sent) {
-        if (row.detail().number(0) != sent) {
+        long stored = row.detail(Received.class).pages();
+        if (stored != sent) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
                     "The destination has %d of %d pages of the graph %s"
-                            .formatted(row.detail().number(0), sent, row.root()));
+                            .formatted(stored, sent, row.root()));
         }
     }
 
-    /** The body is {@code (pages, number of the manifest, manifest)}. */
-    void stage(Message message) {
-        Tuple body = message.body();
+    /**
+     * Prepares the commit: stores the manifest without installing it, unless it or a newer one is
+     * staged.
+     *
+     * @throws HedgerowException CORRUPT if a page is missing; STALE_EPOCH; those of {@link
+     *     Cargo#accept}
+     */
+    void stage(String root, long epoch, Message.Stage stage) {
         var _ =
                 store.transact(tx -> {
                     Custody row =
-                            MoveContext.require(
-                                    tx,
-                                    message.root(),
-                                    message.epoch(),
-                                    State.IMPORTING,
-                                    State.STAGED);
-                    requirePages(row, body.number(0));
-                    if (body.number(1) <= row.detail().number(1)) {
+                            MoveContext.require(tx, root, epoch, State.IMPORTING, State.STAGED);
+                    requirePages(row, stage.pages());
+                    long stagedNumber = row.detail(Received.class).manifestNumber();
+                    assert (row.state() == State.STAGED) == (stagedNumber != Received.NO_MANIFEST)
+                            : "exactly a staged row has a manifest";
+                    if (stage.manifestNumber() <= stagedNumber) {
                         return row;
                     }
-                    byte[] manifest = accepted(tx, row.graphs(), body.tuple(2)).encode();
-                    MoveContext.eraseStaged(tx, row.root());
-                    for (int at = 0; at < manifest.length; at += PART_BYTES) {
-                        tx.put(
-                                MoveContext.SPACE.key("staged", row.root(), body.number(1), at),
-                                Arrays.copyOfRange(
-                                        manifest, at, Math.min(manifest.length, at + PART_BYTES)));
-                    }
-                    return context.advance(tx, row, State.STAGED, body.number(0), body.number(1));
+                    replaceStaged(
+                            tx,
+                            root,
+                            stage.manifestNumber(),
+                            accept(tx, row.graphs(), stage.manifest()));
+                    return context.advance(
+                            tx,
+                            row,
+                            State.STAGED,
+                            new Received(stage.pages(), stage.manifestNumber()));
                 });
         context.reached(Moves.Step.STAGED);
     }
 
+    private static void replaceStaged(Transaction tx, String root, long number, Manifest manifest) {
+        byte[] bytes = manifest.tuple().encode();
+        MoveContext.eraseStaged(tx, root);
+        for (int offset = 0; offset < bytes.length; offset += CHUNK_BYTES) {
+            tx.put(
+                    MoveContext.SPACE.key("staged", root, number, offset),
+                    Arrays.copyOfRange(
+                            bytes, offset, Math.min(bytes.length, offset + CHUNK_BYTES)));
+        }
+    }
+
+    private static Manifest readStaged(Reader reader, String root) {
+        var chunks = new ByteArrayOutputStream();
+        reader.stream(MoveContext.staged(root)).forEach(chunk -> chunks.writeBytes(chunk.value()));
+        return new Manifest(Tuple.decode(chunks.toByteArray()));
+    }
+
+    /**
+     * Makes this cell the owner, unless the move or a later one has done so. The source has
+     * committed, so nothing here asserts or rejects the graph.
+     */
     void activate(String root, long epoch, CommitTimestamp released) {
+        // This cell's clock can be behind, and its commits must follow the source's last read.
         context.transfers().raise(released);
         context.reached(Moves.Step.RAISED);
         var _ =
                 store.transact(tx ->
                         MoveContext.find(tx, root)
-                                .filter(row ->
-                                        row.epoch() > epoch
-                                                || (row.epoch() == epoch
-                                                        && row.state() == State.ACTIVE))
+                                .filter(row -> wasActivated(row, epoch))
                                 .orElseGet(() ->
                                         install(
                                                 tx,
@@ -266,24 +338,25 @@ final class Receiver {
         context.reached(Moves.Step.ACTIVATED);
     }
 
+    private static boolean wasActivated(Custody row, long epoch) {
+        return row.epoch() > epoch || (row.epoch() == epoch && row.state() == State.ACTIVE);
+    }
+
     private Custody install(Transaction tx, Custody row) {
-        var parts = new ByteArrayOutputStream();
-        tx.stream(MoveContext.staged(row.root())).forEach(part -> parts.writeBytes(part.value()));
-        Tuple manifest = Tuple.decode(parts.toByteArray());
+        Manifest manifest = readStaged(tx, row.root());
         if (manifest.size() == 0) {
-            // a concurrent activation has erased it, also for this snapshot
+            // A concurrent activation has erased it, also for this snapshot.
             throw HedgerowException.of(Failure.NOT_READY, "The graph is being activated");
         }
+
         for (int i = 0; i < row.graphs().size(); i++) {
             String graph = row.graphs().get(i);
-            Tuple own = manifest.tuple(i);
-            context.transfers().open(tx, context.cargo().extent(graph), own.bytes(1));
-            context.cargo().install(tx, graph, own.tuple(0));
-            for (int copy = 0; copy < own.tuple(2).size(); copy++) {
-                MoveContext.recordCopy(tx, graph, own.tuple(2).number(copy));
-            }
+            Manifest.Entry entry = manifest.entry(i);
+            context.transfers().open(tx, context.cargo().extent(graph), entry.history());
+            context.cargo().install(tx, graph, entry.state());
+            entry.copies().forEach(cell -> MoveContext.recordCopy(tx, graph, cell));
         }
         MoveContext.eraseStaged(tx, row.root());
-        return context.advance(tx, row, State.ACTIVE);
+        return context.advance(tx, row, State.ACTIVE, Detail.NONE);
     }
 }

@@ -2,11 +2,11 @@ package dev.hedgerow.moves;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody.Detail;
 import dev.hedgerow.moves.Custody.State;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The source of moves: starts departures, and answers with its decisions. */
+/**
+ * The source of moves: the coordinator of their two-phase commit.
+ *
+ * <p>It starts a {@link Departure} for each move, delivers the commit to the destination, and
+ * answers for the outcome. The outcome is only in the {@link Custody} row, so every node of the
+ * cell can report or abort a move, also after a restart. Aborts are presumed: the row knows the
+ * last epoch, and every earlier one counts as aborted. Thread-safe.
+ */
 final class Sender {
     private static final System.Logger LOG = System.getLogger(Sender.class.getName());
     private static final int DEPARTURES_MAX = 4;
@@ -34,6 +41,7 @@ final class Sender {
         return Objects.requireNonNull(totals.get());
     }
 
+    /** Starts a departure in the background, unless the row has reached this epoch. */
     MoveStatus start(List<String> graphs, long epoch, int to) {
         if (!slots.tryAcquire()) {
             throw HedgerowException.of(
@@ -69,13 +77,13 @@ final class Sender {
             MoveContext.recordCopy(tx, graph, to);
             MoveContext.recordRoot(tx, graph, root);
         }
-        return Optional.of(context.put(tx, graphs, epoch, State.COPYING, to, Tuple.of(0)));
+        return Optional.of(context.put(tx, graphs, epoch, State.COPYING, to, new Detail.Sent(0)));
     }
 
     private void depart(Custody row) {
         try {
             long paused = new Departure(context, row).run();
-            handOver(row);
+            activateDestination(row);
             long pause = context.environment().clock().nanos() - paused;
             totals.updateAndGet(sum ->
                     new Moves.Totals(
@@ -94,17 +102,20 @@ final class Sender {
             try {
                 var _ = abort(row.root(), row.epoch(), failure, String.valueOf(e.getMessage()));
             } catch (HedgerowException _) {
-                // the lease of the row ends
+                // Moves.settle aborts the move when its lease has expired.
             }
         } finally {
             slots.release();
         }
     }
 
-    /** Tells the destination of a release. */
-    void handOver(Custody row) {
+    /**
+     * The second phase: if the graph is released, activates it at the destination and records the
+     * confirmation.
+     */
+    void activateDestination(Custody row) {
         if (status(row.root(), row.epoch()) instanceof MoveStatus.Released(var at)) {
-            var _ = context.call(row, Message.Type.ACTIVATE, at);
+            var _ = context.call(row, new Message.Activate(at));
             context.reached(Moves.Step.CONFIRMED);
             var _ =
                     store.transact(tx ->
@@ -112,7 +123,8 @@ final class Sender {
                                     .filter(now ->
                                             now.epoch() == row.epoch()
                                                     && now.state() == State.RELEASED)
-                                    .map(now -> context.advance(tx, now, State.RETAINED)));
+                                    .map(now ->
+                                            context.advance(tx, now, State.RETAINED, Detail.NONE)));
         }
     }
 
@@ -123,7 +135,7 @@ final class Sender {
     MoveStatus abort(String root, long epoch, Failure failure, String message) {
         return store.transact(tx -> {
             Optional<Custody> found = MoveContext.find(tx, root);
-            Tuple reason = Tuple.of(failure.name(), message);
+            var reason = new Detail.AbortReason(failure.name(), message);
             if (found.filter(row -> row.epoch() == epoch && row.state().isSending()).isPresent()) {
                 Custody row = found.orElseThrow();
                 if (row.state() == State.SEALED) {
@@ -132,6 +144,7 @@ final class Sender {
                 context.put(tx, row.graphs(), epoch, State.ACTIVE, row.peer(), reason);
             } else if (found.map(row -> row.epoch() < epoch && row.state() == State.ACTIVE)
                     .orElse(true)) {
+                // The abort has overtaken its start, which this epoch in the row will stop.
                 context.put(
                         tx,
                         found.map(Custody::graphs).orElse(List.of(root)),
@@ -161,10 +174,11 @@ final class Sender {
             return new MoveStatus.Aborted(Failure.STALE_EPOCH, "A later move has begun");
         }
         return switch (row.state()) {
-            case COPYING, SEALED -> new MoveStatus.Undecided(row.detail().number(0));
-            case ACTIVE ->
-                    new MoveStatus.Aborted(
-                            Failure.valueOf(row.detail().string(0)), row.detail().string(1));
+            case COPYING, SEALED -> new MoveStatus.Undecided(row.detail(Detail.Sent.class).bytes());
+            case ACTIVE -> {
+                Detail.AbortReason reason = row.detail(Detail.AbortReason.class);
+                yield new MoveStatus.Aborted(Failure.valueOf(reason.failure()), reason.message());
+            }
             case RELEASED ->
                     new MoveStatus.Released(
                             reader.get(MoveContext.key(root)).orElseThrow().stamp());

@@ -10,7 +10,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -145,7 +144,7 @@ final class MoveProtocolTest {
         TwoCells.play(cells -> {
             cells.network =
                     (cell, message) ->
-                            Message.decode(message).type() == Message.Type.PAGE
+                            Message.decode(message).body() instanceof Message.Page
                                     ? Tuple.of().encode()
                                     : cells.deliver(cell, message);
 
@@ -329,11 +328,11 @@ final class MoveProtocolTest {
     @Test
     void slowMessageIsNoWrongClock() {
         TwoCells.play(cells -> {
-            var seen = EnumSet.noneOf(Message.Type.class);
+            var seen = new HashSet<Class<?>>();
             cells.network =
                     (cell, message) -> {
-                        Message.Type type = Message.decode(message).type();
-                        if ((type == Message.Type.TIME || type == Message.Type.BEGIN)
+                        Class<?> type = Message.decode(message).body().getClass();
+                        if ((type == Message.Time.class || type == Message.Begin.class)
                                 && seen.add(type)) {
                             cells.stall(Duration.ofSeconds(11));
                         }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * head as it was at its first statement, and fails if a commit has changed what it read before it
  * commits changes.
  *
- * <p>The package {@code transaction} has the protocol.
+ * <p>The overview of {@link dev.hedgerow.query.transaction} has the protocol.
  */
 public final class GraphTransaction implements AutoCloseable {
     private static final WriteAccess.Author READER =

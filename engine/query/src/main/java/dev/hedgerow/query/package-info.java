@@ -4,7 +4,8 @@
  *
  * <p>{@link dev.hedgerow.query.Queries} runs Cypher on any branch, commit or time. Without a
  * release, a branch is read at its newest commit. A pinned {@linkplain dev.hedgerow.query.Releases
- * release} keeps readers of a branch at one commit until the next promotion.
+ * release} keeps readers of a branch at one commit until the next promotion. {@link
+ * dev.hedgerow.query.transaction} has the overview of transactions.
  *
  * <p>{@code QueryKeys} builds the keys of subspace 19: {@code ("release", graph, branch)} → {@code
  * (format, creation of the branch, actor, since, version, previous version if any)}, where a

@@ -32,12 +32,12 @@ final class TransactionMutantsTest {
                                     lockOrderIsThatOfTheHashes | LockRequests | requests.sort(Comparator.comparingLong(Request::hash)); | ;
                                     deadlockRestartsATransactionOfOneStatement | LockTable | ? Verdict.RESTART | ? Verdict.DEADLOCK
                                     deletionWaitsForANewRelationshipAndThenFails | LockRequests | row.kind() == Change.Kind.DELETED | false
-                                    relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd | WriteSet | !deleted.isEmpty() | false
+                                    relationshipThroughAnotherNodeFailsTheDeletionOfItsEnd | WriteSet | !deletedNodes.isEmpty() | false
                                     commitChecksTheRelationshipsOfADeletedNode | WriteSet | entities, adjacencies, | entities, List.of(),
                                     writeWithoutEffectBlocksAnotherWriterUntilTheTransactionIsClosed | LockRequests | changes.touched() | changes.rows().stream().map(Change::key)
                                     duplicateFailsItsStatementAlsoIfTheFirstIsNotCommittedYet | LockRequests | unique.forEach( | unique.subList(0, 0).forEach(
-                                    serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.dependencies(current().schema(), current().commit())
-                                    commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = repeated(write, e); | throw e;
+                                    serializableScansThatAddToEachOtherConflictAndAThirdLabelDoesNot | Workspace | ReadSet.union(reads) | writes.asReadSet(current().schema(), current().commit())
+                                    commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | outcome = resolveUnknownOutcome(write, e); | throw e;
                             commitWithAnUnknownOutcomeIsLookedUpAndAppliedOnce | Workspace | return outcome instanceof Committed | return true
                     changesOfOpenTransactionsCountAgainstTheMemoryOfTheirToken | Workspace | memory.reserve(bytes); | bytes = 0;
                     """)

@@ -11,7 +11,8 @@
  *
  * <p>{@code MemoryResource} has the routes. {@code Remember}, {@code Forget} and {@code Recall} run
  * Cypher with the caller's rights on a {@code MemoryView}. {@code FactChanges} shows a review as
- * facts.
+ * facts. {@link dev.hedgerow.reviews.StandingBranches} has the overview of how the branch of an
+ * agent follows {@code main} and is reviewed.
  */
 @NullMarked
 package dev.hedgerow.memory;

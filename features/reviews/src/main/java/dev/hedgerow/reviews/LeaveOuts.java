@@ -39,7 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -223,12 +222,12 @@ final class LeaveOuts {
         CommitTimestamp head = Parameters.commit(request.ifFrom());
 
         var erasures = new ArrayList<String>();
-        BiConsumer<Transaction, CommitTimestamp> decision =
+        RowReverts.Decision decision =
                 (tx, reverted) -> {
                     core.accessTokens().requireNotRevoked(tx, principal);
                     StoredReview now = requireChangeable(tx, principal, graph, id);
                     if (review.isStanding()) {
-                        var _ = StandingBranches.requireSame(tx, graph, review);
+                        var _ = StandingBranches.requireUnchanged(tx, graph, review);
                         now = plan.restores() ? now.movedTo(reverted) : skipping(now, plan.keys());
                     }
                     ReviewStore.put(tx, events, graph.id(), into.map(now::boundTo).orElse(now));
@@ -252,7 +251,8 @@ final class LeaveOuts {
         CommitTimestamp read =
                 review.isStanding()
                         ? atHead(reverts, plan, decision)
-                        : reverts.commit(base, head, plan.keys(), tx -> decision.accept(tx, head))
+                        : reverts.revertIfHead(
+                                        base, head, plan.keys(), tx -> decision.record(tx, head))
                                 .orThrow()
                                 .commit();
         return plan.result(Optional.of(read), erasures);
@@ -291,17 +291,16 @@ final class LeaveOuts {
      * Returns the commit of which the reviewer has read all. A merge with it fails if the review
      * has got later facts.
      */
-    private CommitTimestamp atHead(
-            RowReverts reverts, Plan plan, BiConsumer<Transaction, CommitTimestamp> decision) {
+    private CommitTimestamp atHead(RowReverts reverts, Plan plan, RowReverts.Decision decision) {
         StoredReview review = reverts.review();
         CommitTimestamp head = reverts.graph().head(review.from());
         boolean hasNothingLater =
                 plan.restores()
-                        && StandingBranches.covers(
+                        && StandingBranches.coversHead(
                                 core, reverts.principal(), reverts.graph(), review);
         var parent = new AtomicReference<>(head);
         CommitTimestamp reverted =
-                reverts.atHead(
+                reverts.revertAtHead(
                         (target, branch) -> {
                             parent.set(branch.commit());
                             // Later facts stay, but not their relationships to a node that is left
@@ -396,7 +395,7 @@ final class LeaveOuts {
             requireSameMeaning(review, keys, base, source);
             Function<Stream<EntityKey>, List<String>> lines =
                     some ->
-                            RowReverts.lines(
+                            RowReverts.describe(
                                     core, reviews.interpreter(), graph, some, base, source);
             List<String> all = lines.apply(keys.stream());
             List<String> dependents = lines.apply(keys.stream().skip(selected));

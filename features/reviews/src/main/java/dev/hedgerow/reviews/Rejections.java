@@ -38,7 +38,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
      *
      * @param seen the commit of the review that the caller has read
      */
-    boolean rejects(
+    boolean tryReject(
             Call call, Graph graph, StoredReview review, Optional<CommitTimestamp> seen, End end) {
         Principal principal = call.principal();
         if (!review.isStanding()
@@ -88,19 +88,20 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                                 graph,
                                 review,
                                 ("Rejected " + review.id() + "\n\n" + end.reason()).strip())
-                        .atHead(
+                        .revertAtHead(
                                 (target, branch) -> {
                                     try (GraphView proposed =
                                             graph.view(
                                                     new ViewAddress.AtTimestamp(
                                                             review.from(), review.commit()))) {
-                                        return withoutLater(changed, target, proposed, branch);
+                                        return keepingLaterChanges(
+                                                changed, target, proposed, branch);
                                     }
                                 },
                                 (tx, _) -> {
                                     core.accessTokens().requireNotRevoked(tx, principal);
                                     StoredReview now =
-                                            StandingBranches.requireSame(tx, graph, review);
+                                            StandingBranches.requireUnchanged(tx, graph, review);
                                     ReviewStore.put(
                                             tx, events, graph.id(), now.ended(State.CLOSED, end));
                                     ReviewNotes.putLeftOut(tx, graph.id(), review.id(), left, "");
@@ -141,7 +142,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                     "",
                     end.reason(),
                     shown.size(),
-                    RowReverts.lines(core, interpreter, graph, first, target, source));
+                    RowReverts.describe(core, interpreter, graph, first, target, source));
         }
     }
 
@@ -149,7 +150,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
      * The rows whose revert leaves the agent's later changes as they are. A node stays if a later
      * relationship needs it, and a relationship does not return to a node that was deleted later.
      */
-    private static Set<EntityKey> withoutLater(
+    private static Set<EntityKey> keepingLaterChanges(
             Set<EntityKey> changed, GraphView target, GraphView proposed, GraphView branch) {
         EdgeType relationships = branch.schema().edges().getFirst();
         var keys = new LinkedHashSet<>(changed);

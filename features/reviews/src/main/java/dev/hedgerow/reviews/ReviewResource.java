@@ -359,7 +359,7 @@ public final class ReviewResource {
         authorizer.checkChanges(call.principal(), CLOSE_REVIEW);
         Graph graph =
                 authorizer.graph(call.principal(), Privilege.READ, CLOSE_REVIEW, request.graph());
-        if (rejections.rejects(call, graph, find(graph, request.review()), seen, end)) {
+        if (rejections.tryReject(call, graph, find(graph, request.review()), seen, end)) {
             return view(graph, find(graph, request.review()), Optional.empty(), true);
         }
         return change(
@@ -446,7 +446,7 @@ public final class ReviewResource {
             Transaction tx, Principal principal, Graph graph, StoredReview review, Effect effect) {
         StoredReview now =
                 review.isStanding()
-                        ? StandingBranches.requireSame(tx, graph, review)
+                        ? StandingBranches.requireUnchanged(tx, graph, review)
                         : ReviewStore.find(tx, graph.id(), review.id()).orElseThrow().requireOpen();
         audit.merged(tx, principal, graph, review.id(), effect.failedChecks(), effect.from());
         var end = new End(principal.actor(), now(), Optional.of(StoredReview.THIS_COMMIT), "");

@@ -26,14 +26,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The commit with which a reviewer takes rows out of the branch of a review.
+ * The compensating commit with which a reviewer takes rows out of the branch of a review.
+ *
+ * <p>The decision that causes it joins its transaction, so neither exists without the other. The
+ * commit is conditional on the head of the branch. For an ordinary review, that is the head that
+ * the reviewer has read ({@link #revertIfHead}). The agent of a {@linkplain StandingBranches
+ * standing branch} goes on writing, so {@link #revertAtHead} is a compare-and-set loop that selects
+ * the rows again for each head.
  *
  * @param message of the commit
  */
@@ -49,8 +53,23 @@ record RowReverts(
     private static final int LINE_MAX = 400;
     private static final int ATTEMPTS = 10;
 
+    /** Chooses the rows to revert, from the heads of the target and of the review's branch. */
+    @FunctionalInterface
+    interface RowSelector {
+        Set<EntityKey> select(GraphView target, GraphView branch);
+    }
+
+    /** Records what the reviewer has decided. */
+    @FunctionalInterface
+    interface Decision {
+        /**
+         * @param newHead of the branch, which can be {@link StoredReview#THIS_COMMIT}
+         */
+        void record(Transaction tx, CommitTimestamp newHead);
+    }
+
     /** Gives rows the versions that they have in another state, if the branch has this head. */
-    WriteOutcome commit(
+    WriteOutcome revertIfHead(
             ViewAddress to,
             CommitTimestamp head,
             Set<EntityKey> keys,
@@ -83,33 +102,33 @@ record RowReverts(
      * Gives rows of a standing branch the versions of the target branch, whatever its agent has
      * written since the review.
      *
-     * @param rows selects them, from the target and the head of the branch
      * @param decision runs in exactly one transaction that commits: that of the revert, or its own
-     *     if the agent has reverted the rows itself. It gets the new head, which can be {@link
-     *     StoredReview#THIS_COMMIT}.
+     *     if the agent has reverted the rows itself
      * @return the new head
      * @throws HedgerowException PRECONDITION_FAILED if the agent has changed one of the nodes again
      */
-    CommitTimestamp atHead(
-            BiFunction<GraphView, GraphView, Set<EntityKey>> rows,
-            BiConsumer<Transaction, CommitTimestamp> decision) {
+    CommitTimestamp revertAtHead(RowSelector rows, Decision decision) {
+        assert review.isStanding() : "an ordinary review is reverted at the head that was read";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             // The target is opened second, so that it is not older than what the branch has merged.
             try (GraphView branch = graph.view(new ViewAddress.Head(review.from()));
                     GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
                 CommitTimestamp head = branch.commit();
-                Set<EntityKey> keys = rows.apply(target, branch);
-                requireAsProposed(keys, target, branch);
+                Set<EntityKey> keys = rows.select(target, branch);
+                moveReviewAndFailIfChangedAgain(keys, target, branch);
                 WriteOutcome outcome =
-                        commit(
+                        revertIfHead(
                                 target.address(),
                                 head,
                                 keys,
-                                tx -> decision.accept(tx, StoredReview.THIS_COMMIT));
-                if (!(outcome instanceof WriteOutcome.Conflict)
-                        && (!outcome.orThrow().commit().equals(head)
-                                || decideAt(head, tx -> decision.accept(tx, head)))) {
-                    return outcome.orThrow().commit();
+                                tx -> decision.record(tx, StoredReview.THIS_COMMIT));
+                if (outcome instanceof WriteOutcome.Conflict) {
+                    continue;
+                }
+                CommitTimestamp newHead = outcome.orThrow().commit();
+                boolean hasCommitted = !newHead.equals(head);
+                if (hasCommitted || decideIfHead(head, decision)) {
+                    return newHead;
                 }
             }
         }
@@ -123,15 +142,11 @@ record RowReverts(
      * The revert of a node would also undo a later change, which the reviewer has not read. So the
      * review moves to the head instead.
      */
-    private void requireAsProposed(Set<EntityKey> keys, GraphView target, GraphView branch) {
+    private void moveReviewAndFailIfChangedAgain(
+            Set<EntityKey> keys, GraphView target, GraphView branch) {
         try (GraphView proposed =
                 graph.view(new ViewAddress.AtTimestamp(review.from(), review.commit()))) {
-            if (keys.stream()
-                    .noneMatch(key ->
-                            key instanceof EntityKey.NodeKey
-                                    && content(proposed, key).isPresent()
-                                    && !content(branch, key).equals(content(proposed, key))
-                                    && !content(branch, key).equals(content(target, key)))) {
+            if (keys.stream().noneMatch(key -> isChangedAgain(key, proposed, target, branch))) {
                 return;
             }
         }
@@ -139,7 +154,7 @@ record RowReverts(
                 core.store()
                         .transact(tx -> {
                             StoredReview moved =
-                                    StandingBranches.requireSame(tx, graph, review)
+                                    StandingBranches.requireUnchanged(tx, graph, review)
                                             .movedTo(branch.commit());
                             ReviewStore.put(tx, events, graph.id(), moved);
                             return moved;
@@ -151,7 +166,19 @@ record RowReverts(
     }
 
     /**
-     * An entity that the target has got from another agent is no change, whatever its incarnation.
+     * Whether a proposed node now differs from both the proposal and what the revert would restore.
+     */
+    private static boolean isChangedAgain(
+            EntityKey key, GraphView proposed, GraphView target, GraphView branch) {
+        return key instanceof EntityKey.NodeKey
+                && content(proposed, key).isPresent()
+                && !content(branch, key).equals(content(proposed, key))
+                && !content(branch, key).equals(content(target, key));
+    }
+
+    /**
+     * The comparable content of a row, without its identity. An entity that the target has got from
+     * another agent is no change, whatever its incarnation.
      */
     static Optional<?> content(GraphView view, EntityKey key) {
         return (switch (key) {
@@ -166,19 +193,22 @@ record RowReverts(
                                 : values);
     }
 
-    private boolean decideAt(CommitTimestamp head, Consumer<Transaction> decision) {
+    /**
+     * Records a decision that needs no revert. Returns false if the branch has another head now.
+     */
+    private boolean decideIfHead(CommitTimestamp head, Decision decision) {
         return core.store()
                 .transact(tx -> {
                     boolean isHead = graph.head(tx, review.from()).equals(head);
                     if (isHead) {
-                        decision.accept(tx);
+                        decision.record(tx, head);
                     }
                     return isHead;
                 });
     }
 
     /** The first changes between two states: a line for each entry, and for each other row. */
-    static List<String> lines(
+    static List<String> describe(
             Core core,
             ChangeInterpreter interpreter,
             Graph graph,

@@ -10,6 +10,9 @@
  *
  * <p>Key {@code (review-decision, graph, id, conflict)}; value {@code (digest of the conflict's
  * three values, choice, value or null, actor, time)}.
+ *
+ * <p>{@link dev.hedgerow.reviews.StandingBranches} has the overview of the branches of agents,
+ * whose reviews cover only a part of them.
  */
 @NullMarked
 package dev.hedgerow.reviews;

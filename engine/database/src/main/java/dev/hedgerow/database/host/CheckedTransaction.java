@@ -31,23 +31,38 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entry path for the Cypher of all callers, over REST, MCP and Bolt and in a program: a {@link
- * GraphTransaction} that asks its {@link Access} at each statement and at the commit.
+ * GraphTransaction} with authorization and with commands. The overview of {@code
+ * dev.hedgerow.query.transaction} has versions, locks and validation.
  *
- * <p>After a failure, a transaction can only be closed. It has either writes, or commands for
- * indexes and constraints, or one command for a database, or one call of a procedure that changes
- * branches. Its commands edit a pending schema, which its statements see, and which becomes one
- * commit.
+ * <p><b>Liveness.</b> A transaction can outlast its token, its branch or its graph, and an erasure
+ * can overtake what it has read. So it checks its {@link Dependencies} at each statement of an
+ * explicit transaction, before each write, and between the pages of a result. The {@link Watchdog}
+ * polls them while it is idle, waits or runs. These checks race with the commit, so a commit of
+ * rows checks the branch and the {@link Access} again in its own transaction of the store.
+ *
+ * <p><b>Commands.</b> Only rows have a private version, so an explicit transaction is of one kind:
+ *
+ * <ul>
+ *   <li>writes of rows, which become one commit;
+ *   <li>commands for indexes and constraints, which edit a pending schema that its statements see,
+ *       and become one commit;
+ *   <li>one command for a database, which is checked at once and executed by the commit;
+ *   <li>one call of a procedure that changes branches, which takes effect at once.
+ * </ul>
+ *
+ * <p>After a failure, a transaction can only be closed. One thread at a time runs it; the watchdog
+ * only sets the reason of its end and cancels it.
  */
 public final class CheckedTransaction implements AutoCloseable {
     private static final int MESSAGE_MAX = 200;
     private static final int COMMANDS_MAX = 1_000;
 
     /** No erasure, with its commits and rewritten files, begins and succeeds within this time. */
-    private static final Duration SHORT = Duration.ofMillis(1);
+    private static final Duration ERASURE_DURATION_MIN = Duration.ofMillis(1);
 
-    private static final String UNMIXED =
+    private static final String ROWS_OR_SCHEMA =
             "A transaction changes either rows, or indexes and constraints.";
-    private static final String ALONE =
+    private static final String ONLY_STATEMENT =
             "A command for databases, or a procedure that changes branches, must be the only statement of its transaction.";
 
     private final Engine engine;
@@ -59,15 +74,17 @@ public final class CheckedTransaction implements AutoCloseable {
     private final Dependencies dependencies;
     private final GraphTransaction transaction;
     private final List<RuleEdit> edits = new ArrayList<>();
-    private Optional<Schema> pending = Optional.empty();
+    private Optional<Schema> pendingSchema = Optional.empty();
     private volatile Optional<CommitTimestamp> schemaCommit = Optional.empty();
-    private Command.@Nullable OfDatabase ofDatabase;
+    private Command.@Nullable OfDatabase databaseCommand;
     private boolean hasStatement;
 
     /** Whether a procedure has changed branches, which nothing undoes or denies any more. */
-    private volatile boolean hasCalled;
+    private volatile boolean hasChangedBranches;
 
-    private volatile @Nullable HedgerowException ended;
+    private volatile @Nullable HedgerowException endReason;
+
+    /** The text of the first statement that writes, which is the default commit message. */
     private Optional<String> firstWrite = Optional.empty();
 
     /**
@@ -117,6 +134,20 @@ public final class CheckedTransaction implements AutoCloseable {
                     Optional.of(request));
         }
 
+        private GraphTransaction.Kind kind() {
+            if (isAutoCommit) {
+                return GraphTransaction.Kind.AUTO_COMMIT;
+            }
+            return isReadOnly ? GraphTransaction.Kind.READ_ONLY : GraphTransaction.Kind.EXPLICIT;
+        }
+
+        private Set<Behavior> behaviors() {
+            if (request.isEmpty()) {
+                return Set.of();
+            }
+            return isAutoCommit ? Behavior.OF_REQUEST : Set.of(Behavior.PLAN_AS_ROWS);
+        }
+
         private boolean allowsCommands() {
             return request.map(OfRequest::allowsCommands).orElse(true);
         }
@@ -160,33 +191,23 @@ public final class CheckedTransaction implements AutoCloseable {
         var dbms =
                 new Administration(
                         engine,
-                        call(),
-                        this::change,
-                        engine.projections().of(call(), dependencies));
-        var kind =
-                settings.isAutoCommit()
-                        ? GraphTransaction.Kind.AUTO_COMMIT
-                        : settings.isReadOnly()
-                                ? GraphTransaction.Kind.READ_ONLY
-                                : GraphTransaction.Kind.EXPLICIT;
+                        commandContext(),
+                        this::changeSchema,
+                        engine.projections().of(commandContext(), dependencies));
         this.transaction =
                 engine.queries()
                         .begin(
                                 graph,
                                 at,
                                 new GraphTransaction.Options(
-                                        kind,
+                                        settings.kind(),
                                         settings.isSerializable(),
                                         access.account(),
                                         settings.cancellation(),
                                         settings.allowsCommands()
                                                 ? dbms
                                                 : dbms.withinGraph(settings.isAutoCommit()),
-                                        isRequest()
-                                                ? Behavior.OF_REQUEST
-                                                : settings.request().isPresent()
-                                                        ? Set.of(Behavior.PLAN_AS_ROWS)
-                                                        : Set.of()));
+                                        settings.behaviors()));
         if (!isRequest()) {
             engine.watchdog().add(this);
         }
@@ -219,21 +240,21 @@ public final class CheckedTransaction implements AutoCloseable {
      */
     public Statement run(QueryRequest request) {
         if (!settings.isAutoCommit()) {
-            check();
+            requireAlive();
             // A statement keeps its graph from hibernating.
             var _ = engine.graphs().open(graph.entry());
         }
-        if (ofDatabase != null || hasCalled) {
-            throw forbidden(ALONE);
+        if (databaseCommand != null || hasChangedBranches) {
+            throw forbidden(ONLY_STATEMENT);
         }
-        QueryStream stream = watched(() -> transaction.run(request, writes(request)));
+        QueryStream stream = guarded(() -> transaction.run(request, writeAccess(request)));
         dependencies.add(stream.version().epoch());
         if (stream.command().orElse(null) instanceof Command.Call procedure) {
             return new Statement(
-                    stream.with(called(procedure, stream.answer().orElseThrow())),
+                    stream.with(callProcedure(procedure, stream.answer().orElseThrow())),
                     Optional.empty());
         }
-        Optional<Command> applied = stream.command().filter(this::begin);
+        Optional<Command> applied = stream.command().filter(this::executeOrDefer);
         hasStatement = true;
         return new Statement(stream, applied);
     }
@@ -241,12 +262,12 @@ public final class CheckedTransaction implements AutoCloseable {
     /** Runs the statement of an auto-commit transaction, and buffers its rows. */
     public QueryAnswer answer(QueryRequest request) {
         long begun = engine.environment().clock().nanos();
-        QueryAnswer answer = watched(() -> transaction.answer(request, writes(request)));
+        QueryAnswer answer = guarded(() -> transaction.answer(request, writeAccess(request)));
         if (answer.command().orElse(null) instanceof Command.Call procedure) {
-            return called(procedure, answer);
+            return callProcedure(procedure, answer);
         }
-        var _ = answer.command().map(this::begin);
-        if (engine.environment().clock().nanos() - begun > SHORT.toNanos()
+        var _ = answer.command().map(this::executeOrDefer);
+        if (engine.environment().clock().nanos() - begun > ERASURE_DURATION_MIN.toNanos()
                 && answer.committed().isEmpty()
                 && answer.command().isEmpty()) {
             // An erasure can have overtaken a long read. A point read does not pay for this check.
@@ -265,15 +286,15 @@ public final class CheckedTransaction implements AutoCloseable {
                 .orElse(answer);
     }
 
-    private WriteAccess writes(QueryRequest request) {
+    private WriteAccess writeAccess(QueryRequest request) {
         return branch -> {
-            if (pending.isPresent()) {
-                throw forbidden(UNMIXED);
+            if (pendingSchema.isPresent()) {
+                throw forbidden(ROWS_OR_SCHEMA);
             }
             if (firstWrite.isEmpty()) {
                 firstWrite = Optional.of(shortened(request.withoutValues()));
             }
-            return author(branch);
+            return authorizeWrite(branch);
         };
     }
 
@@ -284,7 +305,7 @@ public final class CheckedTransaction implements AutoCloseable {
                 Map.of("detail", "ForbiddenDueToTransactionType"));
     }
 
-    private Commands.Call call() {
+    private Commands.Call commandContext() {
         return new Commands.Call(access, graph, at, !settings.isReadOnly());
     }
 
@@ -292,16 +313,17 @@ public final class CheckedTransaction implements AutoCloseable {
      * The call takes effect at once, also in an explicit transaction, because its row tells the
      * outcome.
      */
-    private QueryAnswer called(Command.Call procedure, QueryAnswer planned) {
+    private QueryAnswer callProcedure(Command.Call procedure, QueryAnswer planned) {
         requireAllowed(procedure);
         if (hasStatement) {
-            throw forbidden(ALONE);
+            throw forbidden(ONLY_STATEMENT);
         }
 
         List<@Nullable Object> row =
-                new VersionCommand(engine, call(), procedure).execute(_ -> check());
+                new VersionCommand(engine, commandContext(), procedure)
+                        .execute(_ -> requireAlive());
         // A merge can delete the session's own branch.
-        hasCalled = true;
+        hasChangedBranches = true;
         engine.watchdog().remove(this);
         return planned.with(List.copyOf(procedure.columns().keySet()), row);
     }
@@ -327,50 +349,53 @@ public final class CheckedTransaction implements AutoCloseable {
         }
         access.checkCall(command.title());
         // The body of a request can have been held back until its token has ended.
-        check();
+        requireAlive();
     }
 
-    /** Returns whether the command changes anything. */
-    private boolean begin(Command command) {
+    /**
+     * Executes a command at auto-commit, and otherwise leaves it to the commit. Returns whether it
+     * changes anything.
+     */
+    private boolean executeOrDefer(Command command) {
         requireAllowed(command);
         if (command instanceof Command.OfDatabase change) {
             if (settings.isAutoCommit()) {
-                return commands.execute(call(), change);
+                return commands.execute(commandContext(), change);
             }
             if (hasStatement) {
-                throw forbidden(ALONE);
+                throw forbidden(ONLY_STATEMENT);
             }
-            ofDatabase = change;
-            return commands.check(call(), change);
+            databaseCommand = change;
+            return commands.check(commandContext(), change);
         }
-        return change(List.of(command));
+        return changeSchema(List.of(command));
     }
 
-    private boolean change(List<Command> all) {
+    private boolean changeSchema(List<Command> all) {
         if (!settings.isAutoCommit()) {
-            return edit(all);
+            return editPendingSchema(all);
         }
-        Optional<CommitTimestamp> commit = commands.execute(call(), all);
+        Optional<CommitTimestamp> commit = commands.execute(commandContext(), all);
         schemaCommit = commit.or(() -> schemaCommit);
         return commit.isPresent();
     }
 
-    private boolean edit(List<Command> all) {
+    private boolean editPendingSchema(List<Command> all) {
         if (edits.size() >= COMMANDS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "A transaction has at most %,d commands. Use several.".formatted(COMMANDS_MAX));
         }
         List<RuleEdit> added = all.stream().map(RuleEdit::of).toList();
-        Optional<Schema> edited = commands.check(call(), added, pending);
+        Optional<Schema> edited = commands.check(commandContext(), added, pendingSchema);
         if (edited.isEmpty()) {
             return false;
         }
         if (firstWrite.isPresent()) {
-            throw forbidden(UNMIXED);
+            throw forbidden(ROWS_OR_SCHEMA);
         }
         edits.addAll(added);
-        pending = edited;
+        pendingSchema = edited;
         transaction.useSchema(edited.get());
         return true;
     }
@@ -379,7 +404,7 @@ public final class CheckedTransaction implements AutoCloseable {
     public QueryStream.Summary read(
             Statement statement, Consumer<List<List<@Nullable Object>>> sink) {
         var isFirst = new AtomicBoolean(true);
-        return watched(() ->
+        return guarded(() ->
                 statement.stream()
                         .run(rows -> {
                             if (!isFirst.getAndSet(false)) {
@@ -391,7 +416,7 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** See {@link Dependencies#checkResult}. */
     public void checkResult() {
-        if (hasCalled) {
+        if (hasChangedBranches) {
             return;
         }
         try {
@@ -401,9 +426,9 @@ public final class CheckedTransaction implements AutoCloseable {
         }
     }
 
-    private void check() {
+    private void requireAlive() {
         noteTermination();
-        HedgerowException reason = ended;
+        HedgerowException reason = endReason;
         if (reason != null) {
             throw reason;
         }
@@ -445,8 +470,8 @@ public final class CheckedTransaction implements AutoCloseable {
     }
 
     private void noteTermination() {
-        if (ended == null && settings.cancellation().isRequested()) {
-            ended =
+        if (endReason == null && settings.cancellation().isRequested()) {
+            endReason =
                     settings.cancellation()
                             .reason()
                             .orElseGet(() ->
@@ -459,7 +484,7 @@ public final class CheckedTransaction implements AutoCloseable {
     }
 
     void end(HedgerowException reason) {
-        ended = reason;
+        endReason = reason;
         settings.cancellation().request();
     }
 
@@ -468,14 +493,14 @@ public final class CheckedTransaction implements AutoCloseable {
      * closed.
      */
     public Optional<HedgerowException> ended() {
-        return Optional.ofNullable(ended).filter(_ -> !hasCalled).map(this::reported);
+        return Optional.ofNullable(endReason).filter(_ -> !hasChangedBranches).map(this::reported);
     }
 
     /**
      * Guards the commits of the work, and reports the watchdog's reason in place of its
      * cancellation.
      */
-    private <T> T watched(Supplier<T> work) {
+    private <T> T guarded(Supplier<T> work) {
         // Nobody may ever read the rows of a request, so it is watched only while it runs.
         if (isRequest()) {
             engine.watchdog().add(this);
@@ -491,7 +516,7 @@ public final class CheckedTransaction implements AutoCloseable {
         } catch (HedgerowException e) {
             throw e.failure() == Failure.CANCELLED
                     ? ended().or(() -> settings.cancellation().reason().map(this::reported))
-                            .map(reason -> explained(e, reason))
+                            .map(reason -> withCancellationReason(e, reason))
                             .orElse(e)
                     : e;
         } finally {
@@ -504,7 +529,8 @@ public final class CheckedTransaction implements AutoCloseable {
     /**
      * The batches of an auto-commit statement are not rolled back, and its own error counts them.
      */
-    private HedgerowException explained(HedgerowException cancelled, HedgerowException reason) {
+    private HedgerowException withCancellationReason(
+            HedgerowException cancelled, HedgerowException reason) {
         if (!settings.isAutoCommit()) {
             return reason;
         }
@@ -517,13 +543,14 @@ public final class CheckedTransaction implements AutoCloseable {
     }
 
     /**
-     * A session gets a key of its own, because the outcome of a commit in a cluster can be unknown.
+     * Runs before each execution of a write and each attempt to commit. A session gets an
+     * idempotency key of its own, because the outcome of a commit in a cluster can be unknown.
      */
-    private WriteAccess.Author author(String branch) {
+    private WriteAccess.Author authorizeWrite(String branch) {
         if (settings.isReadOnly()) {
             throw Commands.readOnly();
         }
-        check();
+        requireAlive();
         access.checkCommit(graph.id(), branch);
         Optional<IdempotencyKey> key =
                 settings.request()
@@ -540,18 +567,22 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** Commits an explicit transaction. */
     public void commit(Duration timeout) {
-        if (ofDatabase != null || !edits.isEmpty()) {
-            check();
-            if (ofDatabase != null) {
-                var _ = commands.execute(call(), ofDatabase);
+        assert edits.isEmpty() || firstWrite.isEmpty()
+                : "a commit of the schema would drop written rows";
+        assert edits.isEmpty() || databaseCommand == null
+                : "a command for a database would drop edits of the schema";
+        if (databaseCommand != null || !edits.isEmpty()) {
+            requireAlive();
+            if (databaseCommand != null) {
+                var _ = commands.execute(commandContext(), databaseCommand);
             } else {
-                schemaCommit = commands.commit(call(), List.copyOf(edits));
+                schemaCommit = commands.commit(commandContext(), List.copyOf(edits));
             }
             return;
         }
         var _ =
-                watched(() -> {
-                    transaction.commit(this::author, timeout);
+                guarded(() -> {
+                    transaction.commit(this::authorizeWrite, timeout);
                     return true;
                 });
     }

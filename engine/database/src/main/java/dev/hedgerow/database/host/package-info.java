@@ -3,7 +3,8 @@
  * transactions that ask an {@link dev.hedgerow.database.host.Access}, the {@link
  * dev.hedgerow.database.host.GraphPart}s of features, and the durable operations that migrate,
  * compact, delete and erase graphs (decisions 0059 to 0061 and 0098). Programs that embed the
- * database need none of it.
+ * database need none of it. {@link dev.hedgerow.database.host.CheckedTransaction} has the overview
+ * of what transactions check.
  *
  * <pre>
  * subspace 20

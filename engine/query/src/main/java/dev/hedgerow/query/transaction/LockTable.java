@@ -27,20 +27,28 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of all transactions of a node: exclusive and shared, held until the transaction ends.
+ * The row locks of all transactions of a node: exclusive and shared, and held until the transaction
+ * ends (strict two-phase locking, for writes only). One mutex guards the table and all its owners.
  *
- * <p>Exclusive waiters are served in FIFO order. A shared request only waits for an exclusive
- * holder, as PostgreSQL's key-share locks do. So a waiter waits for the holders of one lock, and a
- * cycle of the waits-for graph can only form when a transaction begins to wait. It is searched
- * then. If a member of the cycle has no locks from earlier statements, it returns its locks and
- * queues again. Otherwise the youngest fails.
+ * <p><b>Waiting.</b> Exclusive waiters are served in FIFO order. A shared request only waits for an
+ * exclusive holder, as PostgreSQL's key-share locks do, so sharers can starve an exclusive waiter.
+ * A release hands the lock to the waiter before it wakes.
  *
- * <p>The table also remembers the last commit under each lock, like CockroachDB's timestamp cache:
- * a bounded number of them, and one upper bound for those that it has forgotten. That tells a
- * statement whether its snapshot is outdated, without a read of the store.
+ * <p><b>Deadlocks.</b> A waiter waits for the holders of one lock, so a cycle of the waits-for
+ * graph can only form when a transaction begins to wait. It is searched then. If a member of the
+ * cycle has no locks from earlier statements, it releases its locks and queues again. Otherwise the
+ * youngest fails.
+ *
+ * <p><b>Stale snapshots.</b> A statement locks after it has executed, so a holder can have
+ * committed in between. The table remembers the last commit under each lock, like CockroachDB's
+ * timestamp cache: a bounded number of them, and a low-water mark for those that it has evicted. So
+ * {@code isOutdated} needs no read of the store, and an eviction only causes a needless execution.
+ *
+ * <p>Releasing and granting also run after a commit, so they assert nothing.
  */
 public final class LockTable {
     /** The longest wait of a statement for its locks. */
@@ -59,10 +67,14 @@ public final class LockTable {
     private final Map<Name, Entry> entries = new HashMap<>();
 
     /** By the {@link Name#cacheKey} of a lock, the oldest first. */
-    private LinkedHashMap<Long, Commit> commits = new LinkedHashMap<>();
+    private LinkedHashMap<Long, Commit> lastCommits = new LinkedHashMap<>();
 
-    private Commit forgotten = Commit.NONE;
+    /** Not older than any commit that was evicted from {@code lastCommits}. */
+    private Commit lowWaterMark = Commit.NONE;
+
+    /** A logical clock, which orders the beginnings of transactions and their commits. */
     private long sequence;
+
     private final Set<Owner> owners = new LinkedHashSet<>();
     private int waiters;
     private long deadlocks;
@@ -122,7 +134,9 @@ public final class LockTable {
     /** How a wait ends. */
     private enum Verdict {
         GRANTED,
+        /** The statement releases its locks and queues again. */
         RESTART,
+        /** The transaction fails. */
         DEADLOCK
     }
 
@@ -182,26 +196,29 @@ public final class LockTable {
     /** The locks of one transaction. One thread calls it. */
     final class Owner {
         private final Branch branch;
-        private final long birth;
+        private final long beginSequence;
         private final WorkScheduler.Job job;
         private final Condition decided = mutex.newCondition();
 
         /** Those of earlier statements first. */
         private final List<Grant> grants = new ArrayList<>();
 
-        private int kept;
+        /** The index of the first grant of the running statement. */
+        private int statementStart;
 
         /** The grants before this index are older than the snapshot. */
-        private int checked;
+        private int grantsAtSnapshot;
 
-        private long snapshot;
+        /** The value of {@code sequence} just before the snapshot was read. */
+        private long snapshotSequence;
+
         private @Nullable Grant awaited;
         private Verdict verdict = Verdict.GRANTED;
 
-        private Owner(Branch branch, WorkScheduler.Job job, long birth) {
+        private Owner(Branch branch, WorkScheduler.Job job, long beginSequence) {
             this.branch = branch;
             this.job = job;
-            this.birth = birth;
+            this.beginSequence = beginSequence;
         }
 
         private Holdings holdings() {
@@ -214,8 +231,8 @@ public final class LockTable {
         /** Called before each snapshot is read. */
         void beforeSnapshot() {
             underLock(() -> {
-                snapshot = sequence;
-                checked = grants.size();
+                snapshotSequence = sequence;
+                grantsAtSnapshot = grants.size();
             });
         }
 
@@ -225,7 +242,10 @@ public final class LockTable {
                 List<Request> some =
                         requests.subList(first, Math.min(requests.size(), first + LOCKS_AT_ONCE));
                 if (!locked(
-                        () -> some.stream().allMatch(each -> take(entry(each), each.isShared())))) {
+                        () ->
+                                some.stream()
+                                        .allMatch(
+                                                each -> tryGrant(entry(each), each.isShared())))) {
                     return false;
                 }
             }
@@ -244,9 +264,12 @@ public final class LockTable {
             if (tryLock(requests)) {
                 return;
             }
+            assert IntStream.range(1, requests.size())
+                            .allMatch(i -> requests.get(i - 1).hash() <= requests.get(i).hash())
+                    : "statements wait for their locks in one order";
             Deadline end = clock.deadline(WAIT_MAX);
             do {
-                undoStatement();
+                releaseStatementLocks();
             } while (!requests.stream().allMatch(each -> locked(() -> await(each, limit, end))));
         }
 
@@ -254,7 +277,7 @@ public final class LockTable {
             return entries.computeIfAbsent(new Name(branch, request.hash()), Entry::new);
         }
 
-        private boolean take(Entry entry, boolean isShared) {
+        private boolean tryGrant(Entry entry, boolean isShared) {
             if (equals(entry.exclusive) || (isShared && entry.sharers.contains(this))) {
                 return true;
             }
@@ -272,17 +295,20 @@ public final class LockTable {
 
         /** Returns false if the statement has to give up its locks and begin again. */
         private boolean await(Request request, WaitLimit limit, Deadline end) {
+            assert awaited == null : "a transaction waits for one lock at a time";
             Entry entry = entry(request);
-            if (take(entry, request.isShared())) {
+            if (tryGrant(entry, request.isShared())) {
                 return true;
             }
+            assert !entry.holders().isEmpty()
+                    : "a lock that is refused has a holder to wake its waiter";
             awaited = new Grant(entry, request.isShared());
             entry.queue.add(this);
             waiters++;
             try {
                 breakCycles();
                 while (awaited != null) {
-                    check(request, limit, end);
+                    requireMayWait(request, limit, end);
                     Duration left = end.min(limit.deadline()).left(clock);
                     var _ = clock.await(mutex, decided, left.compareTo(POLL) < 0 ? left : POLL);
                 }
@@ -299,7 +325,7 @@ public final class LockTable {
             return verdict == Verdict.GRANTED;
         }
 
-        private void check(Request request, WaitLimit limit, Deadline end) {
+        private void requireMayWait(Request request, WaitLimit limit, Deadline end) {
             if (limit.cancelled().getAsBoolean()) {
                 throw HedgerowException.of(Failure.CANCELLED, "The query was cancelled.");
             }
@@ -321,29 +347,37 @@ public final class LockTable {
             }
         }
 
+        /**
+         * Whether all its locks are those of the running statement, whose client has seen nothing.
+         */
+        private boolean canRestart() {
+            return statementStart == 0;
+        }
+
         private void breakCycles() {
             var cycle = new ArrayList<Owner>();
-            while (leadsTo(this, cycle, new HashSet<>())) {
+            while (waitsTransitivelyFor(this, cycle, new HashSet<>())) {
                 Owner victim =
                         Collections.max(
                                 cycle,
-                                Comparator.comparing((Owner each) -> each.kept == 0)
-                                        .thenComparingLong(each -> each.birth));
-                deadlocks += victim.kept == 0 ? 0 : 1;
-                victim.endWait(victim.kept == 0 ? Verdict.RESTART : Verdict.DEADLOCK);
+                                Comparator.comparing(Owner::canRestart)
+                                        .thenComparingLong(each -> each.beginSequence));
+                deadlocks += victim.canRestart() ? 0 : 1;
+                victim.endWait(victim.canRestart() ? Verdict.RESTART : Verdict.DEADLOCK);
                 cycle.clear();
             }
         }
 
         /** A depth-first search of the waits-for graph. */
-        private boolean leadsTo(Owner goal, List<Owner> path, Set<Owner> visited) {
+        private boolean waitsTransitivelyFor(Owner goal, List<Owner> path, Set<Owner> visited) {
             if (awaited == null || !visited.add(this)) {
                 return false;
             }
             path.add(this);
             for (Owner holder : awaited.entry().holders()) {
                 if (!holder.equals(this)
-                        && (holder.equals(goal) || holder.leadsTo(goal, path, visited))) {
+                        && (holder.equals(goal)
+                                || holder.waitsTransitivelyFor(goal, path, visited))) {
                     return true;
                 }
             }
@@ -360,15 +394,17 @@ public final class LockTable {
             Predicate<@Nullable Commit> isMissing =
                     commit ->
                             commit != null
-                                    && commit.sequence() > snapshot
+                                    && commit.sequence() > snapshotSequence
                                     && commit.timestamp().isAfter(base);
             return locked(() -> {
-                for (Grant grant : grants.subList(checked, grants.size())) {
+                assert statementStart <= grantsAtSnapshot && grantsAtSnapshot <= grants.size()
+                        : "the locks of earlier statements are older than the snapshot";
+                for (Grant grant : grants.subList(grantsAtSnapshot, grants.size())) {
                     Name name = grant.entry().name;
-                    if (isMissing.test(forgotten)
-                            || isMissing.test(commits.get(name.cacheKey(false)))
+                    if (isMissing.test(lowWaterMark)
+                            || isMissing.test(lastCommits.get(name.cacheKey(false)))
                             || (!grant.isShared()
-                                    && isMissing.test(commits.get(name.cacheKey(true))))) {
+                                    && isMissing.test(lastCommits.get(name.cacheKey(true))))) {
                         return true;
                     }
                 }
@@ -379,19 +415,20 @@ public final class LockTable {
         /** Keeps the locks of a statement until the transaction ends. */
         void endStatement() {
             underLock(() -> {
-                kept = grants.size();
-                checked = kept;
+                statementStart = grants.size();
+                grantsAtSnapshot = statementStart;
             });
         }
 
         /** Returns the locks of the running statement. */
-        void undoStatement() {
-            underLock(() -> release(kept));
+        void releaseStatementLocks() {
+            underLock(() -> release(statementStart));
         }
 
         /** Returns all locks, after the commit has become visible if there is one. */
         void unlock(Optional<CommitTimestamp> commit) {
             underLock(() -> {
+                // A transaction that opens later reads a snapshot with this commit.
                 if (owners.size() > 1) {
                     commit.ifPresent(timestamp -> remember(new Commit(++sequence, timestamp)));
                 }
@@ -401,9 +438,9 @@ public final class LockTable {
 
         private void remember(Commit commit) {
             for (Grant grant : grants) {
-                commits.putLast(grant.entry().name.cacheKey(grant.isShared()), commit);
-                if (commits.size() > REMEMBERED_MAX) {
-                    forgotten = forgotten.max(commits.pollFirstEntry().getValue());
+                lastCommits.putLast(grant.entry().name.cacheKey(grant.isShared()), commit);
+                if (lastCommits.size() > REMEMBERED_MAX) {
+                    lowWaterMark = lowWaterMark.max(lastCommits.pollFirstEntry().getValue());
                 }
             }
         }
@@ -419,8 +456,8 @@ public final class LockTable {
                 }
                 grantWaiters(entry);
             }
-            kept = Math.min(kept, from);
-            checked = Math.min(checked, from);
+            statementStart = Math.min(statementStart, from);
+            grantsAtSnapshot = Math.min(grantsAtSnapshot, from);
         }
 
         /** Ends the transaction. */
@@ -428,8 +465,8 @@ public final class LockTable {
             underLock(() -> {
                 release(0);
                 owners.remove(this);
-                if (owners.isEmpty() && !commits.isEmpty()) {
-                    commits = new LinkedHashMap<>();
+                if (owners.isEmpty() && !lastCommits.isEmpty()) {
+                    lastCommits = new LinkedHashMap<>();
                 }
             });
         }
@@ -439,7 +476,7 @@ public final class LockTable {
         int next = 0;
         while (next < entry.queue.size() && entry.exclusive == null) {
             Owner waiter = entry.queue.get(next);
-            if (waiter.take(entry, Objects.requireNonNull(waiter.awaited).isShared())) {
+            if (waiter.tryGrant(entry, Objects.requireNonNull(waiter.awaited).isShared())) {
                 waiter.endWait(Verdict.GRANTED);
             } else {
                 next++;

@@ -36,12 +36,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The private version, the writes and the locks of one transaction on a branch. One thread uses it.
- * It commits once.
+ * The private version, the writes and the locks of one transaction on a branch. One thread uses it,
+ * and it commits once. The package's overview has the protocol.
  *
- * <p>At read committed, each statement first moves the private version to the head of the branch. A
- * serializable transaction keeps the snapshot of its first statement, and its commit validates
- * everything that it has read.
+ * <p>What a statement must lock is known only after it has executed, and by then its snapshot can
+ * be stale. So there are two retry loops. The inner one, {@code executeAndLock}, repeats a
+ * statement until it holds its locks and no commit under them is deferredLocks from its snapshot.
+ * The outer one, {@link WriteRetries}, repeats a commit that fails validation: {@link
+ * #runAndCommit} executes its statement again, while {@link #commit} can only rebase, because the
+ * client has seen results.
+ *
+ * <p>Changes, locks, read sets and unread results are charged to the job's working memory.
  */
 public final class Workspace implements AutoCloseable {
     /** Executions of one statement. Each follows a commit of another transaction. */
@@ -60,6 +65,8 @@ public final class Workspace implements AutoCloseable {
     private final LockTable.Owner locks;
     private final WorkScheduler.Lease memory;
     private final GraphVersions.Holder holder;
+
+    /** One for each statement of a serializable transaction; empty at read committed. */
     private final List<ReadSet> reads = new ArrayList<>();
 
     private WriteSet writes = new WriteSet();
@@ -67,17 +74,22 @@ public final class Workspace implements AutoCloseable {
     private @Nullable GraphVersion version;
     private Runnable releaseVersion = () -> {};
 
-    /** The locks that a statement did not get during its turn. */
-    private List<LockTable.Request> missing = List.of();
+    /**
+     * The locks that a statement did not get during its turn. It waits for them before the next.
+     */
+    private List<LockTable.Request> deferredLocks = List.of();
 
-    /** The memory of the last execution. */
+    /** The memory of the last execution, which is released if the statement runs again. */
     private long draftBytes;
 
-    /** What the rows of a large statement save as long as they are only in the columns. */
-    private long savedBytes;
+    /**
+     * The further memory that the rows of a large statement need once they are decoded from the
+     * columns.
+     */
+    private long undecodedBytes;
 
     /** What statements have reserved for their changes, and decoded changes have not used up. */
-    private long countedBytes;
+    private long prepaidBytes;
 
     private boolean wasRejected;
 
@@ -135,12 +147,12 @@ public final class Workspace implements AutoCloseable {
      *     what the transaction has written
      */
     public GraphVersion snapshot(Deadline deadline, ResourceAccount account) {
-        if (version != null && !reads.isEmpty()) {
+        if (version != null && isSnapshotFixed()) {
             return version;
         }
         locks.beforeSnapshot();
         GraphVersion head = head(deadline, account);
-        return use(writes.isEmpty() ? head : followed(current(), head, account));
+        return switchTo(writes.touchesNothing() ? head : rebase(current(), head, account));
     }
 
     /**
@@ -148,9 +160,15 @@ public final class Workspace implements AutoCloseable {
      * reads.
      */
     public void pin() {
-        if (reads.isEmpty()) {
-            reads.add(writes.dependencies(current().schema(), current().commit()));
+        assert isSerializable : "read committed follows the head";
+        if (!isSnapshotFixed()) {
+            reads.add(writes.asReadSet(current().schema(), current().commit()));
         }
+    }
+
+    /** Whether the transaction has reads that a newer snapshot could contradict. */
+    private boolean isSnapshotFixed() {
+        return !reads.isEmpty();
     }
 
     private GraphVersion head(Deadline deadline, ResourceAccount account) {
@@ -161,7 +179,8 @@ public final class Workspace implements AutoCloseable {
         return Objects.requireNonNull(version);
     }
 
-    private GraphVersion use(GraphVersion next) {
+    /** Makes a version the private one, and counts it against the memory of the version cache. */
+    private GraphVersion switchTo(GraphVersion next) {
         if (!next.equals(version)) {
             Runnable release = shared.versions().hold(graph.id(), next, holder);
             releaseVersion.run();
@@ -171,13 +190,19 @@ public final class Workspace implements AutoCloseable {
         return next;
     }
 
-    private GraphVersion followed(GraphVersion own, GraphVersion head, ResourceAccount account) {
+    /**
+     * Validates the writes against the commits up to the head, and returns a version with both. It
+     * applies those commits to the private version if they are few, and otherwise the writes to the
+     * head.
+     */
+    private GraphVersion rebase(GraphVersion own, GraphVersion head, ResourceAccount account) {
+        assert !isSnapshotFixed() : "a transaction with recorded reads keeps its snapshot";
         requireAncestor(own, head.lineage());
         if (own.commit().equals(head.commit())) {
             return own;
         }
         boolean isSameSchema = own.schema().version() == head.schema().version();
-        if (!isSameSchema && !writes.fits(own.schema(), head.schema())) {
+        if (!isSameSchema && !writes.hasSameLayout(own.schema(), head.schema())) {
             throw conflict("the schema of what it writes");
         }
         try (GraphView view =
@@ -193,8 +218,8 @@ public final class Workspace implements AutoCloseable {
             }
             return PrivateVersions.following(own, view, writes.size(), account::checkpoint)
                     .orElseGet(() -> {
-                        memory.reserve(savedBytes);
-                        savedBytes = 0;
+                        memory.reserve(undecodedBytes);
+                        undecodedBytes = 0;
                         return PrivateVersions.rebased(head, writes.rows(), account::checkpoint);
                     });
         }
@@ -222,7 +247,7 @@ public final class Workspace implements AutoCloseable {
      *     TRANSACTION_CONFLICT; LOCKED; those of the execution
      */
     public <T> T run(Supplier<Draft<T>> execution, WaitLimit limit) {
-        Draft<T> draft = locked(execution, limit, true).orElseThrow();
+        Draft<T> draft = executeAndLock(execution, limit, true).orElseThrow();
         if (draft instanceof Draft.Executed<T> executed) {
             claims.check(
                     branch.name(),
@@ -241,8 +266,12 @@ public final class Workspace implements AutoCloseable {
         memory.release(bytes);
     }
 
-    /** Empty if it would have to wait, and must not. */
-    private <T> Optional<Draft<T>> locked(
+    /**
+     * Executes a statement until it holds its locks on a snapshot that is current for them.
+     *
+     * @return empty if it would have to wait, and must not
+     */
+    private <T> Optional<Draft<T>> executeAndLock(
             Supplier<Draft<T>> execution, WaitLimit limit, boolean mayWait) {
         for (int executions = 0; executions < EXECUTIONS_MAX; executions++) {
             memory.release(draftBytes);
@@ -251,24 +280,24 @@ public final class Workspace implements AutoCloseable {
             if (!(draft instanceof Draft.Executed<T> executed)) {
                 return Optional.of(draft);
             }
-            List<LockTable.Request> requests = requests(executed);
+            List<LockTable.Request> requests = reserveAndListLocks(executed);
             if (mayWait) {
                 locks.lock(requests, limit);
             } else if (!locks.tryLock(requests)) {
-                missing = requests;
+                deferredLocks = requests;
                 return Optional.empty();
             }
             if (!locks.isOutdated(current().commit())) {
                 return Optional.of(draft);
             }
-            if (!reads.isEmpty()) {
+            if (isSnapshotFixed()) {
                 break;
             }
         }
         throw conflict("what a statement writes");
     }
 
-    private List<LockTable.Request> requests(Draft.Executed<?> draft) {
+    private List<LockTable.Request> reserveAndListLocks(Draft.Executed<?> draft) {
         WritableVersion.Changes changes = draft.changes();
         List<LockTable.Request> requests =
                 LockRequests.of(
@@ -285,20 +314,23 @@ public final class Workspace implements AutoCloseable {
         return requests;
     }
 
+    /** Makes the last execution of a statement part of the transaction. */
     private void accept(Draft.Executed<?> draft) {
-        savedBytes += draft.writes().saved();
-        countedBytes += draft.writes().bytes();
+        assert draft.changes().version().commit().equals(current().commit())
+                : "a draft has the base commit of the private version";
+        undecodedBytes += draft.writes().saved();
+        prepaidBytes += draft.writes().bytes();
         writes.add(
                 draft.changes(),
                 bytes -> {
-                    memory.reserve(Math.max(0, bytes - countedBytes));
-                    countedBytes = Math.max(0, countedBytes - bytes);
-                    savedBytes = 0;
+                    memory.reserve(Math.max(0, bytes - prepaidBytes));
+                    prepaidBytes = Math.max(0, prepaidBytes - bytes);
+                    undecodedBytes = 0;
                 });
         if (isSerializable) {
             reads.add(draft.changes().reads());
         }
-        var _ = use(draft.changes().version());
+        var _ = switchTo(draft.changes().version());
     }
 
     /**
@@ -320,22 +352,21 @@ public final class Workspace implements AutoCloseable {
                             public WriteAttempt<Outcome<T>> next(boolean isInTurn) {
                                 writes = new WriteSet();
                                 reads.clear();
-                                return locked(execution, limit, !isInTurn)
-                                        .map(draft -> attempt(draft, signature))
-                                        .orElseGet(() ->
-                                                new WriteAttempt<>(
-                                                        Set::of, Set.of(), Optional::empty));
+                                return executeAndLock(execution, limit, !isInTurn)
+                                        .map(draft -> autoCommitAttempt(draft, signature))
+                                        .orElseGet(Workspace::failedAttempt);
                             }
 
                             @Override
                             public void beforeTurn() {
-                                locks.lock(missing, limit);
-                                missing = List.of();
+                                locks.lock(deferredLocks, limit);
+                                deferredLocks = List.of();
                             }
                         });
     }
 
-    private <T> WriteAttempt<Outcome<T>> attempt(Draft<T> draft, Supplier<Signature> signature) {
+    private <T> WriteAttempt<Outcome<T>> autoCommitAttempt(
+            Draft<T> draft, Supplier<Signature> signature) {
         return switch (draft) {
             case Draft.Replayed<T>(T result, Committed commit) ->
                     WriteAttempt.done(new Outcome<>(result, Optional.of(commit)));
@@ -343,11 +374,16 @@ public final class Workspace implements AutoCloseable {
                 accept(executed);
                 yield writes.size() == 0 && !isSerializable
                         ? WriteAttempt.done(new Outcome<>(draft.result(), nothingToCommit()))
-                        : attempt(
+                        : commitAttempt(
                                 signature.get(),
                                 commit -> new Outcome<>(draft.result(), Optional.of(commit)));
             }
         };
+    }
+
+    /** Counts as a conflict, which ends the turn. */
+    private static <T> WriteAttempt<T> failedAttempt() {
+        return new WriteAttempt<>(Set::of, Set.of(), Optional::empty);
     }
 
     private Optional<Committed> nothingToCommit() {
@@ -355,11 +391,13 @@ public final class Workspace implements AutoCloseable {
         return Optional.empty();
     }
 
-    private <T> WriteAttempt<T> attempt(Signature signature, Function<Committed, T> result) {
+    private <T> WriteAttempt<T> commitAttempt(Signature signature, Function<Committed, T> result) {
+        assert isSerializable == isSnapshotFixed()
+                : "exactly a serializable commit has recorded reads";
         ReadSet read =
                 isSerializable
                         ? ReadSet.union(reads)
-                        : writes.dependencies(current().schema(), current().commit());
+                        : writes.asReadSet(current().schema(), current().commit());
         return new WriteAttempt<>(
                 read::touchedTypes, writes.types(), () -> tryCommit(signature, read).map(result));
     }
@@ -372,11 +410,12 @@ public final class Workspace implements AutoCloseable {
      *     schema; OUTCOME_UNKNOWN
      */
     public Optional<Committed> commit(Supplier<Signature> signature, WaitLimit limit) {
+        assert deferredLocks.isEmpty() : "an explicit transaction commits with all its locks";
         if (writes.size() == 0) {
             return nothingToCommit();
         }
         var isFirst = new AtomicBoolean(true);
-        // only a new schema, or the store's coarser conflicts, make a further attempt succeed
+        // Only after a new schema, or one of the store's coarser conflicts, can a retry succeed.
         return Optional.of(
                 shared.retries()
                         .run(
@@ -387,7 +426,7 @@ public final class Workspace implements AutoCloseable {
                                     // caller is gone.
                                     Signature signed = signature.get();
                                     prepareCommit(isFirst.getAndSet(false), limit.deadline());
-                                    return attempt(signed, commit -> commit);
+                                    return commitAttempt(signed, commit -> commit);
                                 }));
     }
 
@@ -434,9 +473,9 @@ public final class Workspace implements AutoCloseable {
                     || author.idempotencyKey().isEmpty()) {
                 throw e;
             }
-            outcome = repeated(write, e);
+            outcome = resolveUnknownOutcome(write, e);
         }
-        if (outcome instanceof WriteOutcome.Conflict || isWorthAnotherAttempt(outcome)) {
+        if (outcome instanceof WriteOutcome.Conflict || isRetryableRejection(outcome)) {
             return Optional.empty();
         }
         if (outcome instanceof WriteOutcome.Rejected) {
@@ -455,7 +494,7 @@ public final class Workspace implements AutoCloseable {
      * A writer without locks can have caused a violation: it has deleted an end of a relationship,
      * or taken an id, or a unique value that a {@code MERGE} would now find.
      */
-    private boolean isWorthAnotherAttempt(WriteOutcome outcome) {
+    private boolean isRetryableRejection(WriteOutcome outcome) {
         if (!(outcome instanceof WriteOutcome.Rejected)) {
             return false;
         }
@@ -473,7 +512,7 @@ public final class Workspace implements AutoCloseable {
      * With its idempotency key, a commit is either replayed or made for the first time. A bulk load
      * checks its rows before its key, so it can be refused because of its own first commit.
      */
-    private WriteOutcome repeated(Statement.Write write, HedgerowException unknown) {
+    private WriteOutcome resolveUnknownOutcome(Statement.Write write, HedgerowException unknown) {
         Deadline deadline = shared.clock().deadline(LOOKUP_MAX);
         while (!deadline.passed(shared.clock())) {
             try {

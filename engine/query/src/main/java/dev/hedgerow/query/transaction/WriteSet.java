@@ -25,23 +25,39 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the statements of a transaction have written, and which commits of others conflict with
- * that.
+ * What the statements of a transaction have written, and which commits of others conflict with that
+ * at read committed.
+ *
+ * <p>It keeps the net change of each entity for the commit, and the keys for validation. The two
+ * differ: a write without effect, or one that a later statement undoes, commits nothing, but still
+ * conflicts. Another commit conflicts if it
+ *
+ * <ul>
+ *   <li>changes an entity that the transaction has touched,
+ *   <li>deletes an endpoint of one of its new relationships, or
+ *   <li>changes a relationship of a node that it has deleted.
+ * </ul>
+ *
+ * <p>{@link #conflictsWith} applies these rules to the log for a rebase, and {@link #asReadSet}
+ * states them for the commit.
  */
 final class WriteSet {
     /** One change for each entity, from its committed state to its last one. */
-    private final Map<EntityKey, Change> rows = new LinkedHashMap<>();
+    private final Map<EntityKey, Change> netChanges = new LinkedHashMap<>();
 
-    /** In place of these, the changes of the only statement that has some. They can be millions. */
-    private List<Change> only = List.of();
+    /**
+     * Replaces {@code netChanges} while only one statement has changes. They can be millions, and
+     * are a view of its columns.
+     */
+    private List<Change> undecoded = List.of();
 
     private final Set<String> types = new LinkedHashSet<>();
 
     private final Set<EntityKey> touched = new LinkedHashSet<>();
-    private final Set<EntityKey.NodeKey> deleted = new LinkedHashSet<>();
+    private final Set<EntityKey.NodeKey> deletedNodes = new LinkedHashSet<>();
 
     /** The ends of new relationships. */
-    private final Set<EntityKey.NodeKey> linked = new HashSet<>();
+    private final Set<EntityKey.NodeKey> newEndpoints = new HashSet<>();
 
     /** The nodes of a relationship that a change inserts. */
     static List<EntityKey.NodeKey> newEnds(Change change) {
@@ -65,25 +81,26 @@ final class WriteSet {
     void add(WritableVersion.Changes changes, LongConsumer memory) {
         touched.addAll(changes.touched());
         if (size() == 0) {
-            only = changes.rows();
+            undecoded = changes.rows();
         } else if (!changes.rows().isEmpty()) {
-            for (List<Change> all : List.of(only, changes.rows())) {
+            for (List<Change> all : List.of(undecoded, changes.rows())) {
                 for (Change each : all) {
                     Change decoded = each.decoded();
                     memory.accept(decoded.heapBytes());
-                    rows.merge(each.key(), decoded, WriteSet::combined);
+                    netChanges.merge(each.key(), decoded, WriteSet::netChange);
                 }
             }
-            only = List.of();
+            undecoded = List.of();
         }
+        assert netChanges.isEmpty() || undecoded.isEmpty() : "the changes are in one of two forms";
         for (Change change : changes.rows()) {
             types.add(change.key().type());
             if (!hasRandomId(change)) {
                 touched.add(change.key());
             }
-            linked.addAll(newEnds(change));
+            newEndpoints.addAll(newEnds(change));
             if (change instanceof Change.OfNode node && node.kind() == Change.Kind.DELETED) {
-                deleted.add(node.key());
+                deletedNodes.add(node.key());
             }
         }
     }
@@ -108,7 +125,7 @@ final class WriteSet {
     }
 
     /** Null if the second change undoes the first. */
-    private static @Nullable Change combined(Change first, Change second) {
+    private static @Nullable Change netChange(Change first, Change second) {
         if (first instanceof Change.OfNode old && second instanceof Change.OfNode now) {
             return old.before().map(Node::values).equals(now.after().map(Node::values))
                     ? null
@@ -129,17 +146,19 @@ final class WriteSet {
                 : after.isEmpty() ? Change.Kind.DELETED : Change.Kind.UPDATED;
     }
 
-    /** Whether no entity was touched. */
-    boolean isEmpty() {
+    /**
+     * Whether nothing can conflict. A write without effect counts here, but not in {@link #size}.
+     */
+    boolean touchesNothing() {
         return touched.isEmpty() && types.isEmpty();
     }
 
     int size() {
-        return rows.size() + only.size();
+        return netChanges.size() + undecoded.size();
     }
 
     List<Change> rows() {
-        return rows.isEmpty() ? only : List.copyOf(rows.values());
+        return netChanges.isEmpty() ? undecoded : List.copyOf(netChanges.values());
     }
 
     /** The names of the types that change. */
@@ -151,7 +170,7 @@ final class WriteSet {
      * Whether the rows mean the same in another version of the schema, for example one with a
      * further index.
      */
-    boolean fits(Schema own, Schema other) {
+    boolean hasSameLayout(Schema own, Schema other) {
         return types().stream().allMatch(name -> layout(own, name).equals(layout(other, name)));
     }
 
@@ -165,7 +184,7 @@ final class WriteSet {
     /** Whether it has written an entity, or a relationship at it. */
     boolean reliesOn(EntityKey entity) {
         return touched.contains(entity)
-                || (entity instanceof EntityKey.NodeKey node && linked.contains(node));
+                || (entity instanceof EntityKey.NodeKey node && newEndpoints.contains(node));
     }
 
     /** Whether a commit that changed an entity conflicts. The view is one after that commit. */
@@ -173,12 +192,12 @@ final class WriteSet {
         return touched.contains(changed)
                 || switch (changed) {
                     case EntityKey.NodeKey node ->
-                            linked.contains(node) && view.node(node).isEmpty();
+                            newEndpoints.contains(node) && view.node(node).isEmpty();
                     case EntityKey.EdgeKey edge ->
-                            !deleted.isEmpty()
+                            !deletedNodes.isEmpty()
                                     && ends(view.schema().edge(edge.type()).orElseThrow(), edge)
                                             .stream()
-                                            .anyMatch(deleted::contains);
+                                            .anyMatch(deletedNodes::contains);
                 };
     }
 
@@ -186,9 +205,9 @@ final class WriteSet {
      * The same conflicts for the commit, which itself checks that new relationships have their
      * nodes.
      */
-    ReadSet dependencies(Schema schema, CommitTimestamp at) {
+    ReadSet asReadSet(Schema schema, CommitTimestamp at) {
         var adjacencies = new ArrayList<ReadSet.Adjacency>();
-        for (EntityKey.NodeKey node : deleted) {
+        for (EntityKey.NodeKey node : deletedNodes) {
             for (EdgeType type : schema.edges()) {
                 for (boolean outgoing : List.of(true, false)) {
                     if (type.end(outgoing).name().equals(node.type())) {
