@@ -54,7 +54,7 @@
  *
  * <h2>Races and failures</h2>
  *
- * <p>There is no recovery at startup. One node of each cell calls {@link
+ * <p>A start repairs nothing by itself. Periodically, one node of each cell calls {@link
  * dev.hedgerow.moves.Moves#settle} for the rows that have been idle for too long.
  *
  * <ul>
@@ -74,7 +74,9 @@
  *       graph is unavailable until one arrives, however long either cell is down, unless the
  *       operator removes that cell as lost.
  *   <li><b>The destination hears nothing.</b> After 5 s it asks the source. It drops its copy only
- *       if the move is aborted, or the operator has removed the source. It never activates itself.
+ *       if the move is aborted, or the operator has removed the source. It never activates itself,
+ *       because the source can have aborted and taken further writes. So the graph is lost with a
+ *       removed source, like that cell's other graphs, even if a whole copy was staged.
  *   <li><b>The operation is cancelled.</b> The control cell asks the source to abort, and publishes
  *       whichever outcome it reports. The registry is only a hint for routing.
  * </ul>
@@ -85,10 +87,10 @@
  * the second sends the 100 KiB written meanwhile as page 40. Cell 0 seals, and sends page 41. That
  * answer is lost, so it sends the page again, and cell 1, which expects 42, ignores it. Cell 1
  * stages manifest 0 with 42 pages. Cell 0 releases at timestamp T, and loses power. Cell 1 stays
- * STAGED, and nobody serves {@code shop}. After its restart, cell 0 finds RELEASED and sends
- * Activate(T). Cell 1 raises its timestamps above T and becomes ACTIVE, and cell 0 RETAINED. Had
- * the power failed just before the release, cell 0 would have found SEALED and aborted, and cell 1
- * would have learnt that and dropped the 42 pages.
+ * STAGED, and nobody serves {@code shop}. After its restart, {@code settle} in cell 0 finds
+ * RELEASED and sends Activate(T). Cell 1 raises its timestamps above T and becomes ACTIVE, and cell
+ * 0 RETAINED. Had the power failed just before the release, cell 0 would have found SEALED and
+ * aborted, and cell 1 would have learnt that and dropped the 42 pages.
  *
  * <h2>Stored format</h2>
  *

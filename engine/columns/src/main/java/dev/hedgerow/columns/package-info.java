@@ -23,14 +23,14 @@
  *
  * <ol>
  *   <li>The {@link VersionCache}.
- *   <li>A derivation from a cached version that costs at most 1,024. The query gives up its CPU
- *       slot for all further steps, and one thread at a time takes them for a graph.
+ *   <li>A derivation from a cached version that costs at most 1,024. For steps 3 to 6, the query
+ *       gives up its CPU slot, and one thread at a time takes them for a graph.
  *   <li>A derivation up to {@link VersionReader#costMax}: an eighth of the rows for {@code main}
  *       and half for a branch, less if memory is short, but at least 10,000. A branch with few
  *       changes is derived through its fork point, which its siblings then share.
  *   <li>A snapshot file within that cost, and a derivation from it.
  *   <li>For a branch that is near {@code main}, a scan of {@code main} and a derivation.
- *   <li>A scan of the view.
+ *   <li>A scan of the commit's rows in the store.
  * </ol>
  *
  * <p>Then {@link VersionVectors} fills in computed vectors. The reader {@linkplain

@@ -43,10 +43,10 @@ import java.util.function.Function;
  *   <li><b>Follow.</b> Before it reads, writes or proposes, {@code features/memory} merges {@code
  *       main} into the branch ({@code MainMerge}). The first write creates the branch.
  *   <li><b>Write,</b> as one commit.
- *   <li><b>{@link #propose}</b> opens the review, or moves it to the head. By default a write does
- *       so if no review waits for a reviewer, or if it has replaced or forgotten a fact. Otherwise
- *       the review stays at its commit. A rule of {@code main} can then merge it ({@link
- *       AutomaticMerges}).
+ *   <li><b>{@link #propose}</b> opens the review, or moves it to the head. Unless its request says
+ *       otherwise, a write proposes if no review waits, or if the write has replaced or forgotten a
+ *       fact. A write that only adds leaves a waiting review at its commit. A rule of {@code main}
+ *       can then merge it ({@link AutomaticMerges}).
  *   <li><b>Decide.</b> A reviewer merges the review, returns it with a message, leaves rows out
  *       ({@code LeaveOuts}), or rejects it, which reverts its rows ({@code Rejections}). Rows that
  *       {@code main} lacks are left out by adding their keys to the part. If one of the rows is in
@@ -63,22 +63,23 @@ import java.util.function.Function;
  *   <li>A merge, leave-out or rejection applies to the commit that its reviewer has read.
  *   <li>A decision is one transaction: its commit, the state of the review and the notice.
  *   <li>A refusal does not undo a later change of a proposed node. Later facts stay, but a
- *       leave-out takes their relationships to the nodes that it removes. A rejection keeps such a
- *       node instead, and the next review has it.
+ *       leave-out takes their relationships to the nodes that it removes. A rejection keeps a node
+ *       that later facts refer to, and the next review has it.
  * </ol>
  *
  * <h2>Races and failures</h2>
  *
  * <ul>
- *   <li><b>Two decisions, or a decision and a proposal.</b> The head cannot order them, so each
- *       merge, leave-out and rejection calls {@link #requireUnchanged} in its transaction. If the
- *       review has moved or lost rows, it fails with PRECONDITION_FAILED, and if it has ended, with
- *       WRONG_STATE. A proposal reads the head in its own transaction, so it never offers rows that
- *       were just reverted.
+ *   <li><b>Two decisions, or a decision and a proposal.</b> Not all of them move the head of the
+ *       branch, so each merge, leave-out and rejection calls {@link #requireUnchanged} in its
+ *       transaction. If the review has moved or lost rows, it fails with PRECONDITION_FAILED, and
+ *       if it has ended, with WRONG_STATE. A proposal reads the head in its own transaction, so it
+ *       never offers rows that were just reverted.
  *   <li><b>The agent commits during a refusal.</b> The revert is conditional on the head, and is
  *       computed again, at most ten times.
- *   <li><b>The agent has changed a refused node again.</b> Nothing is reverted. The review moves to
- *       the head, and the reviewer gets PRECONDITION_FAILED and reads it again.
+ *   <li><b>The agent has changed a refused node again,</b> and has not proposed that. Nothing is
+ *       reverted. The review moves to the head, and the reviewer gets PRECONDITION_FAILED and reads
+ *       it again.
  *   <li><b>{@code main} conflicts with the branch.</b> Entities of the same name are joined. With
  *       any other conflict step 1 commits nothing: the agent reads a preview of the merge with its
  *       own side, writes to its branch, and a reviewer decides the conflict.

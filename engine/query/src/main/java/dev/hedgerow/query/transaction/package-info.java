@@ -56,15 +56,15 @@
  * <h2>Races and failures</h2>
  *
  * <ul>
- *   <li><b>Two writers of a row on one node.</b> The second waits in step 3, for at most 60 s
+ *   <li><b>Two writers of a row on one server.</b> The second waits in step 3, for at most 60 s
  *       (LOCKED). Step 4 then decides. If the first has rolled back, the draft stands.
  *   <li><b>A writer that bypasses the locks</b> does not wait, and wins. An explicit transaction
  *       fails at its next rebase or at its commit. An auto-commit statement runs again, at most 100
- *       times, and from the third attempt in a turn that holds back the node's other statements
- *       ({@link dev.hedgerow.query.transaction.WriteRetries}).
+ *       times, and from the third attempt in a write turn, during which the server's other writing
+ *       statements wait ({@link dev.hedgerow.query.transaction.WriteRetries}).
  *   <li><b>Deadlock.</b> It is detected when the wait begins. A member of the cycle without locks
  *       from earlier statements releases its locks and queues again, unnoticed by its client. If
- *       there is none, the youngest fails with TRANSACTION_CONFLICT.
+ *       there is none, the one that began last fails with TRANSACTION_CONFLICT.
  *   <li><b>A new relationship against the deletion of its node.</b> They take the node's key lock
  *       shared and exclusively. Without the lock, validation fails the one that commits second.
  *   <li><b>The outcome of the commit is unknown,</b> as after a change of leader. A transaction

@@ -53,8 +53,8 @@
  *       top of it. From step 2 on it fails with {@code locked}, as does a second large load. Other
  *       branches are not affected.
  *   <li><b>A schema change</b> since step 1 is noticed after step 2 and again in step 6, and the
- *       load fails with {@code transaction_conflict}. Only a small load of at most 20,000 rows, not
- *       of tables, still has its input, and starts again once.
+ *       load fails with {@code transaction_conflict}. A small load keeps up to 20,000 rows, and
+ *       then starts again once. A load of an open graph's tables, by label, never does.
  *   <li><b>The branch is deleted:</b> the same two checks fail with {@code branch_not_found}.
  *   <li><b>A commit overtakes a small load of tables,</b> whose join is then out of date. It joins
  *       again, and after three attempts continues as a large load.
