@@ -112,7 +112,6 @@ final class ModulesTest {
                                     "kernel",
                                     "store",
                                     "operations",
-                                    "files",
                                     "schema",
                                     "graph",
                                     "cypher",
