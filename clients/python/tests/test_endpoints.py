@@ -28,7 +28,7 @@ WITHOUT_METHOD = {
         deleteOidc setOidc showOidc
     """,
     "programs use tables through boto3": "useTables createKey listKeys revokeKey",
-    "`query` and `load` do the same": "find mutate",
+    "`query` and `load` do the same": "mutate",
     "`commits` and `diff` show the same changes": "feed",
 }
 

@@ -501,7 +501,8 @@ class MemoryProposal:
 @dataclass(frozen=True, slots=True)
 class MemoryWrite:
     """The result of remembering or forgetting. A request that is repeated with its idempotency key
-    gets the same ``ids``, but reports nothing as known or deleted.
+    gets the same ids, also those that are known or deleted, but no hints at similar facts or
+    entities.
     """
 
     #: Of the given facts, in their order

@@ -1452,7 +1452,7 @@ export interface MemoryProposal {
     notices: MemoryNotice[];
 }
 
-/** The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but reports nothing as known or deleted. */
+/** The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same ids, also those that are known or deleted, but no hints at similar facts or entities. */
 export interface MemoryWrite {
     /** Of the given facts, in their order */
     ids: string[];

@@ -157,7 +157,7 @@ final class Remember extends MemoryWrite {
                             .min(
                                     Comparator.comparing((StoredFact each) ->
                                                     !fact.replaces().contains(each.id()))
-                                            .thenComparing(StoredFact::id));
+                                            .thenComparingLong(StoredFact::id));
             ids.add(stored.map(each -> Arguments.id(each.id())).orElse(""));
             stored.filter(each ->
                             !earlier.created().contains(each.key())

@@ -408,13 +408,13 @@ final class ReferenceSearch {
         static final Comparator<Candidate> BEST_FIRST =
                 Comparator.<Candidate, Evidence>comparing(each -> each.evidence)
                         .thenComparing(each -> each.by.isEmpty())
-                        .thenComparing(Candidate::similarity)
+                        .thenComparingLong(Candidate::similarity)
                         .thenComparing(each ->
                                 ReferenceNames.endsWith(
                                         each.column.name(), each.target.profile.shortType()))
-                        .thenComparing(each -> each.matches)
+                        .thenComparingLong(each -> each.matches)
                         .reversed()
-                        .thenComparing(each -> each.target.profile.rows());
+                        .thenComparingLong(each -> each.target.profile.rows());
 
         private final ColumnProfile column;
         private final TableDraft target;

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * that never occur, but excludes none that do, so what it rules out is impossible.
  */
 sealed interface Shape {
+    // Only this field creates one, so no thread initializes the subclass first.
+    @SuppressWarnings("ClassInitializationDeadlock")
     Shape UNKNOWN = new Unknown();
 
     /** No more elements of a list are compared. */

@@ -167,7 +167,7 @@ class TokenCacheTest implements CellNetwork {
 
     @Test
     void testsFailWithoutTheirProtections(@TempDir Path folder) throws Exception {
-        String type = "core.TokenCache";
+        String type = "core.access.TokenCache";
         assertThat(
                         new Mutant(type, "trusted.passed(environment.clock()) ? null :", "")
                                 .run(

@@ -3615,7 +3615,7 @@ components:
         state: {type: string, enum: [open, returned, merged, closed], description: "`merged` if a rule has accepted it"}
         notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
     MemoryWrite:
-      description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same `ids`, but reports nothing as known or deleted."
+      description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same ids, also those that are known or deleted, but no hints at similar facts or entities."
       type: object
       required: [ids, known, similar, entities, similarEntities, deleted, deletedFacts, notices, warnings]
       properties:

@@ -104,6 +104,8 @@ class FailedAssertionTest {
                         folder,
                         new Environment(new FailingClock(), system.threads(), system.random()));
         var _ = server.towns("towns");
+        // An embedded database of an earlier test has turned the log off.
+        Logger.getLogger("dev.hedgerow").setLevel(null);
         Logger.getLogger("").addHandler(log);
     }
 
