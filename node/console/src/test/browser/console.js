@@ -179,7 +179,8 @@ await step("text from data is never HTML", async () => {
 
 await step("an operation shows the time of its steps", async () => {
     const { text } = await api("GET", "/v1/graphs/supply/schema");
-    const schema = text.replace("rating: I32?", "rating: I32?\n    city: String?");
+    // A new property alone needs no step, but a rule for stored rows does.
+    const schema = text.replace("rating: I32?", "rating: I32?\n    city: String?\n    @range(rating, -1000..1000)");
     const { operation } = await api("POST", "/v1/graphs/supply/schema/apply", { schema });
     await page.goto(link(`/operations/${operation.id}`));
     await page.getByRole("listitem").filter({ hasText: "done" }).first().waitFor();
