@@ -145,7 +145,7 @@ final class ValueNodes {
                 Comparator.comparing(
                         List<Sample>::getFirst,
                         Comparator.comparing(Sample::isId)
-                                .thenComparing(each -> each.hashes().size())
+                                .thenComparingInt(each -> each.hashes().size())
                                 .reversed()));
         // With one type for tourney_id and tourney_name, each row would connect them.
         var types = new HashSet<String>();
