@@ -228,7 +228,7 @@ final class SchemaExtension {
                                 && end.property().equals(property)
                                 && !end.column().shapes().areLists())
                 .flatMap(end -> wider(property.type(), end.column(), true).stream())
-                .filter(wide -> wide != property.type())
+                .filter(wide -> !wide.equals(property.type()))
                 .findFirst()
                 .map(wide -> SchemaEdit.typed(property, wide))
                 .orElse(property);

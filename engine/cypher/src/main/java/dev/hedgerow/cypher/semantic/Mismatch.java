@@ -2,7 +2,6 @@ package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.ast.Position;
-import dev.hedgerow.cypher.semantic.Shape.Type;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -43,7 +42,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
             return (isList ? "an element of " : "") + text;
         }
 
-        private String is(Type type) {
+        private String is(Shape.Type type) {
             return "%s is %s %s"
                     .formatted(subject(), type.name().equals("INTEGER") ? "an" : "a", type.name());
         }
@@ -63,16 +62,16 @@ record Mismatch(Side left, String operator, Side right, Position position) {
     }
 
     Optional<Notification> warning(Map<String, ? extends @Nullable Object> parameters) {
-        List<Type> own = left.shape().types(parameters);
-        List<Type> others = right.shape().types(parameters);
+        List<Shape.Type> own = left.shape().types(parameters);
+        List<Shape.Type> others = right.shape().types(parameters);
         return problem(own, others).map(each -> SchemaCheck.warning("comparison", each, position));
     }
 
-    private Optional<String> problem(List<Type> own, List<Type> others) {
+    private Optional<String> problem(List<Shape.Type> own, List<Shape.Type> others) {
         if (!EQUALITIES.contains(operator) && !ORDERS.contains(operator)) {
             return notString(left, own).or(() -> notString(right, others));
         }
-        for (Type one : own) {
+        for (Shape.Type one : own) {
             if (others.stream().anyMatch(other -> isSame(one, other) && admits(one, other))) {
                 return Optional.empty();
             }
@@ -80,8 +79,8 @@ record Mismatch(Side left, String operator, Side right, Position position) {
         if (own.isEmpty() || others.isEmpty()) {
             return Optional.empty();
         }
-        Type one = own.getFirst();
-        Type other = others.getFirst();
+        Shape.Type one = own.getFirst();
+        Shape.Type other = others.getFirst();
         return Optional.of(
                 isSame(one, other)
                         ? outside(one)
@@ -90,7 +89,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                                         left.is(one), right.is(other), never(), fix(one, other)));
     }
 
-    private Optional<String> notString(Side side, List<Type> types) {
+    private Optional<String> notString(Side side, List<Shape.Type> types) {
         return types.isEmpty() || types.stream().anyMatch(each -> each.name().equals("STRING"))
                 ? Optional.empty()
                 : Optional.of(
@@ -104,7 +103,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
                                                 : toText(side, types.getFirst())));
     }
 
-    private static String toText(Side side, Type type) {
+    private static String toText(Side side, Shape.Type type) {
         return FROM_STRING.containsKey(type.name())
                 ? side.write("toString(%s)")
                 : "Compare a STRING, such as a property.";
@@ -119,12 +118,12 @@ record Mismatch(Side left, String operator, Side right, Position position) {
         };
     }
 
-    private static boolean isSame(Type one, Type other) {
+    private static boolean isSame(Shape.Type one, Shape.Type other) {
         return one.name().equals(other.name()) || (one.isNumber() && other.isNumber());
     }
 
     /** Whether a property can equal a constant of its own Cypher type. */
-    private boolean admits(Type property, Type other) {
+    private boolean admits(Shape.Type property, Shape.Type other) {
         String declared = property.declared();
         if (!EQUALITIES.contains(operator)) {
             return true;
@@ -140,7 +139,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
         };
     }
 
-    private String outside(Type property) {
+    private String outside(Shape.Type property) {
         String other =
                 "%s has the type %s, and %s"
                         .formatted(left.subject(), property.declared(), right.subject());
@@ -160,7 +159,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
         };
     }
 
-    private String fix(Type one, Type other) {
+    private String fix(Shape.Type one, Shape.Type other) {
         if (one.name().equals("LIST") != other.name().equals("LIST")
                 && operator.equals("=")
                 && !one.name().equals("VECTOR")) {
@@ -179,7 +178,7 @@ record Mismatch(Side left, String operator, Side right, Position position) {
     }
 
     /** A template of the expression that converts a value. */
-    private static Optional<String> conversion(Type from, Type to) {
+    private static Optional<String> conversion(Shape.Type from, Shape.Type to) {
         boolean isDated = from.name().contains("DATE");
         if (from.name().equals("STRING")) {
             return Optional.ofNullable(FROM_STRING.get(to.name())).map(name -> name + "(%s)");

@@ -7,7 +7,6 @@ import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.UnaryOperator;
 import dev.hedgerow.cypher.function.FunctionLibrary;
-import dev.hedgerow.cypher.semantic.Shape.Type;
 import dev.hedgerow.cypher.value.Budget;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
@@ -55,7 +54,7 @@ record Shapes(TypeGraph schema, Budget budget) {
     }
 
     private static Shape constant(Object value) {
-        return new Shape.Simple(List.of(Type.of(value)));
+        return new Shape.Simple(List.of(Shape.Type.of(value)));
     }
 
     /** Lists of lists are not followed, which bounds the depth of a shape. */
@@ -128,7 +127,7 @@ record Shapes(TypeGraph schema, Budget budget) {
     private Shape arithmetic(BinaryOperation operation, Variables variables) {
         Shape left = of(operation.left(), variables);
         Shape right = of(operation.right(), variables);
-        if (is(left, Type::isNumber) && is(right, Type::isNumber)) {
+        if (is(left, Shape.Type::isNumber) && is(right, Shape.Type::isNumber)) {
             return Shape.named("NUMBER");
         }
         if (operation.operator() == BinaryOperator.ADD
@@ -147,15 +146,15 @@ record Shapes(TypeGraph schema, Budget budget) {
                 : Shape.UNKNOWN;
     }
 
-    private static boolean isString(Type type) {
+    private static boolean isString(Shape.Type type) {
         return type.name().equals("STRING");
     }
 
-    private static boolean isDated(Type type) {
+    private static boolean isDated(Shape.Type type) {
         return type.name().contains("DATE");
     }
 
-    private static boolean is(Shape shape, Predicate<Type> condition) {
+    private static boolean is(Shape shape, Predicate<Shape.Type> condition) {
         return shape instanceof Shape.Simple(var types) && types.stream().allMatch(condition);
     }
 }
