@@ -5,7 +5,6 @@ private static final List<String> OPTIONS =
                 "-proc:none",
                 // Error Prone looks for NullAway only if there is such a path
                 "--processor-path=dist/tools",
-                "-Werror",
                 "-XDcompilePolicy=simple",
                 "-XDaddTypeAnnotationsToSymbol=true",
                 "--should-stop=ifError=FLOW",
@@ -56,7 +55,8 @@ private static boolean passes(Path sources) {
                         tree.filter(file -> file.toString().endsWith(".java")).toList());
         boolean passes = compiler.getTask(findings, files, null, options, null, units).call();
         findings.toString().lines().forEach(line -> IO.println("[ERROR] " + line));
-        return passes;
+        // With -Werror, Error Prone would stop after the first file that has a warning.
+        return passes && !findings.toString().contains("warning: ");
     } catch (IOException e) {
         throw new UncheckedIOException("cannot analyse " + sources + ": build it first", e);
     }

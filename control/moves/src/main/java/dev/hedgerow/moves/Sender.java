@@ -88,7 +88,7 @@ final class Sender {
             totals.updateAndGet(sum ->
                     new Moves.Totals(
                             sum.completed() + 1, sum.interrupted(), sum.paused().plusNanos(pause)));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             totals.updateAndGet(
                     sum -> new Moves.Totals(sum.completed(), sum.interrupted() + 1, sum.paused()));
             Failure failure =

@@ -359,4 +359,38 @@ final class MoveProtocolTest {
             assertStays(cells, Failure.PRECONDITION_FAILED);
         });
     }
+
+    @Test
+    void fifthDepartureIsRejectedUntilAnotherHasEnded() {
+        TwoCells.play(cells -> {
+            List<String> others = List.of("a", "b", "c", "d");
+            others.forEach(cells.source::create);
+            cells.failpoints =
+                    step -> {
+                        if (step == Moves.Step.STARTED) {
+                            cells.stall(Duration.ofSeconds(5));
+                        }
+                    };
+            others.forEach(each -> cells.source.moves.start(0, List.of(each), 1, 1));
+
+            assertFails(
+                    Failure.OVERLOADED, () -> cells.source.moves.start(0, List.of(GRAPH), 1, 1));
+
+            cells.pass(Duration.ofSeconds(30));
+            assertThat(cells.move()).isEqualTo(COMPLETED);
+        });
+    }
+
+    @Test
+    void failedAssertionAbortsTheMove() {
+        TwoCells.play(cells -> {
+            cells.at(
+                    Moves.Step.SEALED,
+                    () -> {
+                        throw new AssertionError("an invariant is broken");
+                    });
+
+            assertStays(cells, Failure.INTERNAL);
+        });
+    }
 }

@@ -2,6 +2,13 @@ package dev.hedgerow.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.files.Csv;
+import dev.hedgerow.files.CsvLayout;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
@@ -9,17 +16,22 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,6 +82,41 @@ class CheckpointTest {
             var damaged = new OpenStore(store, open.graph(), start(), environment);
             assertThat(damaged.run("main", SUM)).isEqualTo(expected);
             damaged.versions().endCheckpoints();
+        }
+    }
+
+    @Test
+    void largeGraphIsScannedOnlyOnce() {
+        try (Store store = Stores.open(folder.resolve("store"), environment)) {
+            Graph graph =
+                    new Graphs(store, environment)
+                            .create(
+                                    new CreateGraph(
+                                            "default",
+                                            "g",
+                                            "node N { i: I64 @key }",
+                                            "g.pg",
+                                            "ann"));
+            byte[] csv =
+                    IntStream.range(0, 100_000)
+                            .mapToObj(Integer::toString)
+                            .collect(Collectors.joining("\n", "i\n", "\n"))
+                            .getBytes(StandardCharsets.UTF_8);
+            RowSource rows =
+                    Csv.of(
+                            CsvLayout.node("N=n.csv"),
+                            new ByteArrayInputStream(csv),
+                            OptionalLong.empty());
+            graph.load(LoadRequest.of("main", List.of(rows), "ann")).orThrow();
+
+            var first = new OpenStore(store, graph, start(), environment);
+            var expected = first.run("main", SUM);
+            Eventually.holds(() -> assertThat(files()).isNotEmpty());
+            first.versions().endCheckpoints();
+
+            var restarted = new OpenStore(store, graph, start(), environment);
+            assertThat(restarted.run("main", SUM)).isEqualTo(expected);
+            assertThat(restarted.versions().statistics().scanned()).isZero();
         }
     }
 

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -275,5 +276,19 @@ class GraphVersionsTest {
                 .isNotSameAs(heads.get(1));
         small.drop(graph.id());
         assertThat(small.bytes()).isZero();
+    }
+
+    @Test
+    void mainIsNotScannedForABranchThatIsFarFromIt() {
+        graph.createBranch(CreateBranch.of("early", "ann"));
+        person("early", "ann", 30);
+        List<Row> many =
+                IntStream.rangeClosed(0, VersionReader.CHANGES_MIN)
+                        .mapToObj(i -> node(RowOperation.UPSERT, "Person", Map.of("name", "p" + i)))
+                        .toList();
+        graph.write(WriteRequest.of("main", many, "ann")).orThrow();
+
+        assertThat(head("early").count()).isOne();
+        assertThat(versions.statistics().scanned()).isOne();
     }
 }

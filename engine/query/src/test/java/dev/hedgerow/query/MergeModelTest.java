@@ -652,14 +652,6 @@ class MergeModelTest {
             if (collected || !picks || commit.parents().isEmpty()) {
                 return;
             }
-            // undoing the drop of a property that is back changes no row, which the model's states
-            // cannot say
-            ModelSchema then = commit.schema();
-            if (source == MergeRequest.Source.REVERT
-                    && commit.parents().getFirst().schema().columns().stream()
-                            .anyMatch(each -> !then.has(each) && head(into).schema().has(each))) {
-                return;
-            }
             story.add("%s %d on %s (%d)".formatted(source.verb(), commit.number(), into, versions));
             boolean reverts = source == MergeRequest.Source.REVERT;
             Version before = commit.parents().getFirst();

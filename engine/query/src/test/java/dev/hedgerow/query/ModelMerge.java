@@ -42,19 +42,6 @@ final class ModelMerge {
             return converted;
         }
 
-        /**
-         * Whether a column of the schema is converted from one that this version had, and has
-         * dropped.
-         */
-        boolean hasDroppedASourceOf(ModelSchema other) {
-            return other.columns().stream()
-                    .filter(column -> !schema.has(column))
-                    .flatMap(column ->
-                            Stream.iterate(
-                                    column.source(), Objects::nonNull, ModelSchema.Column::source))
-                    .anyMatch(source -> !schema.has(source) && had(source));
-        }
-
         private boolean had(ModelSchema.Column column) {
             return reach().stream()
                     .anyMatch(each ->
@@ -102,7 +89,7 @@ final class ModelMerge {
                                 base.containsKey(key)
                                         ? base.get(key).get(column.name())
                                         : column.filler().orElse(null);
-                        if (!merged.keeps(side.schema(), column)
+                        if (!merged.keeps(side.schema(), column, side::had)
                                 && row.containsKey(column.name())
                                 && !row.get(column.name()).equals(before)) {
                             lost.add(key + "." + column.name());
@@ -232,13 +219,5 @@ final class ModelMerge {
                     rows.getLast().put("name", version.schema().key(key.substring(2, 3)));
                 });
         return rows;
-    }
-
-    /**
-     * The model takes a converted value for null on a side that has dropped its source. That is
-     * wrong if the side has added the source after the base, or has restored an older column.
-     */
-    static boolean cannotExpress(Version ours, Version theirs, ModelSchema merged) {
-        return ours.hasDroppedASourceOf(merged) || theirs.hasDroppedASourceOf(merged);
     }
 }

@@ -206,12 +206,17 @@ record ModelSchema(int type, boolean textKey, List<Column> columns) {
         return columns.stream().anyMatch(each -> each.number() == column.number());
     }
 
-    /** Whether the values of a column of another schema are kept or converted. */
-    boolean keeps(ModelSchema other, Column column) {
+    /**
+     * Whether the values of a column of another schema are kept or converted. They are not if their
+     * conversions lead through a column that the other schema has dropped.
+     *
+     * @param had whether the other schema or one before it had a column
+     */
+    boolean keeps(ModelSchema other, Column column, Predicate<Column> had) {
         for (Column each : columns) {
             Column input = each;
             while (input != null && !other.has(input)) {
-                input = input.source();
+                input = input.equals(each) || !had.test(input) ? input.source() : null;
             }
             if (input != null && input.number() == column.number()) {
                 return true;

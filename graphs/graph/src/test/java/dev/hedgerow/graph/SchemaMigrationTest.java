@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.MergeRequest.Source;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schemas;
 import java.nio.file.Path;
@@ -219,5 +221,78 @@ class SchemaMigrationTest {
         assertThat(test.state(MAIN)).hasSize(4).containsKeys("Person[ann]", "Person[bob]");
 
         assertThat(plan(SCHEMA, 100)).anyMatch(step -> step.obstacles() == 1);
+    }
+
+    private MergeOutcome pick(Source source, CommitTimestamp commit) {
+        return test.graph.merge(MergeRequest.of(commit.toString(), MAIN, "ann").source(source));
+    }
+
+    private void restore(String branch, CommitTimestamp commit) {
+        var request = MergeRequest.RevertTo.of(branch, new ViewAddress.AtCommit(commit), "ann");
+        test.graph.revertTo(request, _ -> {}).orThrow();
+    }
+
+    @Test
+    void dropOfAPropertyThatTheTargetHasConvertedIsRejectedAlsoAsACherryPick() {
+        test.migrate("dev", SCHEMA.replace("age: String?", ""));
+        test.migrate(MAIN, NUMERIC);
+
+        assertThatThrownBy(() -> merge("dev", MAIN))
+                .hasMessageContaining("both changed Person.age");
+        assertThatThrownBy(() -> pick(Source.CHERRY_PICK, test.graph.head("dev")))
+                .hasMessageContaining("both changed Person.age");
+    }
+
+    @Test
+    void revertOfADropReturnsItsValuesAlsoIfThePropertyIsBack() {
+        CommitTimestamp withAges = test.graph.head(MAIN);
+        test.commit(test.person("cid"));
+        CommitTimestamp withoutAgeOfCid = test.graph.head(MAIN);
+        test.commit(test.person("cid", "age", "7"));
+        test.migrate(MAIN, SCHEMA.replace("age: String?", ""));
+        CommitTimestamp drop = test.graph.head(MAIN);
+        restore(MAIN, withoutAgeOfCid);
+
+        assertThat(pick(Source.REVERT, drop)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(test.property(MAIN, "cid", "age")).isEqualTo("7");
+        assertThat(pick(Source.REVERT, drop)).isInstanceOf(MergeOutcome.UpToDate.class);
+
+        restore(MAIN, withAges);
+        assertThat(pick(Source.REVERT, drop)).isInstanceOf(MergeOutcome.Conflicts.class);
+    }
+
+    @Test
+    void writeIsAConflictIfItsWayToTheResultLeadsThroughAnUndoneConversion() {
+        CommitTimestamp original = test.graph.head(MAIN);
+        test.migrate(MAIN, NUMERIC);
+        test.migrate(MAIN, SCHEMA);
+        CommitTimestamp convertedTwice = test.graph.head(MAIN);
+        restore(MAIN, original);
+        test.graph.createBranch(CreateBranch.of("late", "ann"));
+        test.commitTo("late", test.person("ann", "mail", "a", "age", "31"));
+        restore(MAIN, convertedTwice);
+
+        assertThat(
+                        test.graph
+                                .previewMerge(
+                                        MergeRequest.of("late", MAIN, "ann"),
+                                        MergePreview.Page.FIRST)
+                                .conflicts())
+                .map(MergeConflict::id)
+                .containsExactly("Person[ann].age");
+    }
+
+    @Test
+    void mergedUniqueRuleIgnoresEntriesThatAForkHasInheritedFromItsBackfill() {
+        SchemaMigrationResult change =
+                test.begin(MAIN, SCHEMA.replace("mail: String?", "mail: String? @unique"));
+        test.commit(test.person("cid", "mail", "c"));
+        test.graph.createBranch(CreateBranch.of("fork", "ann"));
+        test.complete(MAIN, change, (_, _) -> {});
+        test.commitTo("fork", test.person("cid", "mail", "other"), test.person("dan", "mail", "c"));
+
+        assertThat(merge(MAIN, "fork")).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(test.writeTo("fork", test.person("eve", "mail", "c")).toString())
+                .contains("Person[dan]");
     }
 }

@@ -6,11 +6,13 @@ import dev.hedgerow.graph.MergeRequest.Source;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
@@ -18,6 +20,8 @@ import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -310,7 +314,36 @@ sealed interface MergeSource {
 
         @Override
         public boolean eachChanged(Predicate<Ref> more) {
-            return History.eachChangedBetween(log, previous(), commit.id(), more);
+            return History.eachChangedBetween(log, previous(), commit.id(), more)
+                    && eachReturning(more);
+        }
+
+        /**
+         * The rows of the types in which theirs has a part that the base has dropped or converted.
+         * A drop writes no rows, so the log lacks them. If the target lacks that part too, the
+         * merge reads the whole type anyway.
+         */
+        private boolean eachReturning(Predicate<Ref> more) {
+            SchemaHistory history = context.history();
+            for (EntityType type : history.unreadable(schemaOf(base), schemaOf(theirs))) {
+                if (schema.rows()
+                        .schema()
+                        .find(type.number())
+                        .filter(merged -> history.isReadableAs(schema.before(), merged))
+                        .isEmpty()) {
+                    continue;
+                }
+                for (Reader.Entry row : theirs.scan(space -> space.rows(type))) {
+                    if (!more.test(GraphKeys.ref(type, row.key()))) {
+                        return false;
+                    }
+                }
+            }
+            return true;
+        }
+
+        private Schema schemaOf(BranchOverlay state) {
+            return context.rows(state.schemaVersion()).schema();
         }
 
         @Override

@@ -183,6 +183,8 @@ final class SchemaMerge {
         try {
             Schema merged = merge.merged(SchemaVersions.newest(reader, graphContext.id()) + 1);
             if (Schemas.compare(target, merged).isEmpty()) {
+                // The drop of a property that the target has converted changes nothing here.
+                merge.checkInputs(history, target);
                 return unchanged;
             }
             // the entries of rules that come back are gone, so these get new numbers

@@ -455,4 +455,14 @@ final class FactReviewTest extends MemoryFixture {
 
         assertThat(objection()).contains("--attach");
     }
+
+    @Test
+    void reviewKeepsAtMostFiveThousandRowsThatAreLeftOut() {
+        robin.remember("Ida likes tea.");
+        write("UNWIND range(1, 5001) AS i CREATE (:Task {number: i})");
+        Reading review = memory.read(robin.propose());
+
+        assertThat(review.leaveOut("Task", false).body()).contains("more than 5,000 rows");
+        assertThat(memory.read(review.id()).effect()).isEqualTo(review.effect());
+    }
 }
