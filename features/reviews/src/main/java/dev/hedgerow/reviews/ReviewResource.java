@@ -161,21 +161,15 @@ public final class ReviewResource {
                         .orElseGet(() -> StoredReview.title(request.message(), request.from()));
         limit("title", title, StoredReview.TITLE_MAX);
         var asked =
-                new StoredReview(
+                StoredReview.opened(
                         PREFIX + ids.body(),
+                        open,
                         request.from(),
                         request.into(),
                         title,
                         known.map(StoredReview::message).orElse(request.message()),
                         principal.actor(),
-                        now(),
-                        open.head(request.from()),
-                        open.head(request.into()),
-                        false,
-                        State.OPEN,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
+                        now());
         return once.of(open.id())
                 .execute(principal, key, act, tx -> ask(tx, principal, open, asked))
                 .text();

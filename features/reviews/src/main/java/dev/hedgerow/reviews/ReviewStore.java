@@ -216,23 +216,7 @@ final class ReviewStore {
                         : request;
         StoredReview review =
                 open(tx, graph.id(), asked.from(), asked.into())
-                        .map(known ->
-                                new StoredReview(
-                                        known.id(),
-                                        asked.from(),
-                                        asked.into(),
-                                        asked.title(),
-                                        asked.message(),
-                                        asked.author(),
-                                        asked.created(),
-                                        asked.commit(),
-                                        // asking again must not renew what a merge is bound to
-                                        known.intoCommit(),
-                                        known.revised() || !known.commit().equals(asked.commit()),
-                                        State.OPEN,
-                                        known.returned(),
-                                        Optional.empty(),
-                                        asked.part()))
+                        .map(known -> known.updatedBy(asked))
                         .orElse(asked);
         put(tx, events, graph.id(), review);
         return review.id();

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -82,6 +83,55 @@ record StoredReview(
     public static String title(String message, String from) {
         String line = message.strip().lines().findFirst().orElse("Merge " + from);
         return line.length() <= TITLE_MAX ? line : line.substring(0, TITLE_MAX - 1) + "…";
+    }
+
+    /** A new review of the heads of two branches. */
+    static StoredReview opened(
+            String id,
+            Graph graph,
+            String from,
+            String into,
+            String title,
+            String message,
+            String author,
+            Instant now) {
+        return new StoredReview(
+                id,
+                from,
+                into,
+                title,
+                message,
+                author,
+                now,
+                graph.head(from),
+                graph.head(into),
+                false,
+                State.OPEN,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /**
+     * This review after another request for the same branches, which does not renew what a merge is
+     * bound to.
+     */
+    StoredReview updatedBy(StoredReview asked) {
+        return new StoredReview(
+                id,
+                from,
+                into,
+                asked.title,
+                asked.message,
+                asked.author,
+                asked.created,
+                asked.commit,
+                intoCommit,
+                revised || !commit.equals(asked.commit),
+                State.OPEN,
+                returned,
+                Optional.empty(),
+                asked.part);
     }
 
     StoredReview in(State next, Optional<Return> back, Optional<End> ended) {

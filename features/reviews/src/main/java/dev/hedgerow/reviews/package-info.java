@@ -2,11 +2,10 @@
  * Reviews, the counterpart of pull requests: their stored form, their merges, and the checks that
  * merges and promotions have to pass.
  *
- * <p>Key {@code (review, graph, id)} in subspace 20; value {@code (from, into, message, author,
- * created, commit of from, state, ended by, ended, merge commit, title, returned by, returned,
- * return message, reason for closing, revised, first commit of into)}, with times in milliseconds
- * and null for what is not known. An open or returned review also has the key {@code (open-review,
- * graph, from, into)} with its id, so that two branches have at most one.
+ * <p>Key {@code (review, graph, id)} in subspace 20; the value is the tuple that {@code
+ * ReviewStore.write} lists, with times in milliseconds and null for what is not known. An open or
+ * returned review also has the key {@code (open-review, graph, from, into)} with its id, so that
+ * two branches have at most one.
  *
  * <p>Key {@code (review-decision, graph, id, conflict)}; value {@code (digest of the conflict's
  * three values, choice, value or null, actor, time)}.

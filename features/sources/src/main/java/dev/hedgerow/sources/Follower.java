@@ -84,7 +84,7 @@ final class Follower implements Runnable {
                 try (ChangeLog log = context.feed(slot).log(slot)) {
                     follow(log);
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | AssertionError e) {
                 if (isWanted.getAsBoolean()) {
                     backOff(SourceContext.classified(e));
                 }
@@ -194,7 +194,7 @@ final class Follower implements Runnable {
                     for (Subscriber each = queue.poll(); each != null; each = queue.poll()) {
                         try {
                             work.accept(each);
-                        } catch (RuntimeException e) {
+                        } catch (RuntimeException | AssertionError e) {
                             evict(each, SourceContext.classified(e));
                         }
                     }

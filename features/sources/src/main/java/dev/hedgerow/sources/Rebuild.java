@@ -129,7 +129,7 @@ final class Rebuild {
     void run() {
         try {
             publish(SourceContext.isFiles(settings.address()) ? loadFiles() : loadTables());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             if (!(e instanceof HedgerowException known
                     && known.failure() == Failure.CHECK_FAILED)) {
                 operation.deleteBranch(graph, branch);

@@ -118,7 +118,7 @@ record RefreshSource(
         var settings = context.read(now -> SourceStore.SETTINGS.find(now, graph));
         try {
             work.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             HedgerowException failure = SourceContext.classified(e);
             if (!INTERRUPTIONS.contains(failure.failure())) {
                 context.write(tx -> {

@@ -170,7 +170,7 @@ final class SourceContext {
         authorizer.checkStorage(principal(graph));
     }
 
-    static HedgerowException classified(RuntimeException e) {
+    static HedgerowException classified(Throwable e) {
         if (e instanceof HedgerowException known) {
             return known;
         }

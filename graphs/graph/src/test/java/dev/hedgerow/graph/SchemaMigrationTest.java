@@ -295,4 +295,51 @@ class SchemaMigrationTest {
         assertThat(test.writeTo("fork", test.person("eve", "mail", "c")).toString())
                 .contains("Person[dan]");
     }
+
+    @Test
+    void dropOfATypeThatTheTargetHasCopiedToAnotherKeyIsRejected() {
+        test.migrate("dev", SCHEMA.lines().findFirst().orElseThrow());
+        test.migrate(MAIN, SCHEMA.replace("@key  mail: String?", "mail: String @key"));
+
+        assertThatThrownBy(() -> merge("dev", MAIN)).hasMessageContaining("both changed Knows");
+        assertThatThrownBy(() -> pick(Source.CHERRY_PICK, test.graph.head("dev")))
+                .hasMessageContaining("both changed Knows");
+    }
+
+    @Test
+    void revertOfANewPropertyThatWasConvertedSinceIsRejected() {
+        test.migrate(MAIN, SCHEMA.replace("age:", "size: String?  age:"));
+        CommitTimestamp added = test.graph.head(MAIN);
+        test.migrate(MAIN, SCHEMA.replace("age:", "size: I32?  age:"));
+
+        assertThatThrownBy(() -> pick(Source.REVERT, added))
+                .hasMessageContaining("both changed Person.size");
+    }
+
+    @Test
+    void resolutionBaseDoesNotRemoveARequiredValue() {
+        test.migrate(MAIN, SCHEMA.replace("age: String?", "age: String"));
+        var _ = merge(MAIN, "dev");
+        test.commit(test.person("cid", "age", "1"));
+        test.commitTo("dev", test.person("cid", "age", "2"));
+
+        assertThat(takeBase(MergeRequest.of("dev", MAIN, "ann")))
+                .isInstanceOf(MergeOutcome.Rejected.class);
+    }
+
+    @Test
+    void resolutionBaseDoesNotReturnARowWithoutARequiredValue() {
+        test.migrate(MAIN, SCHEMA.replace("age: String?", "age: String"));
+        test.migrate(MAIN, SCHEMA.replace("age: String?", ""));
+        CommitTimestamp drop = test.graph.head(MAIN);
+        var _ = pick(Source.REVERT, drop);
+        test.commit(test.noPerson("bob"));
+
+        assertThat(takeBase(MergeRequest.of(drop.toString(), MAIN, "ann").source(Source.REVERT)))
+                .isInstanceOf(MergeOutcome.Rejected.class);
+    }
+
+    private MergeOutcome takeBase(MergeRequest request) {
+        return test.graph.merge(request.otherwise(new MergeRequest.Resolution.Base()));
+    }
 }

@@ -37,8 +37,8 @@ public final class ImportCommand {
 
             It proposes types, keys and edges, writes them to GRAPH.pg, creates the graph and
             loads the files. If GRAPH.pg exists, it is used. A later import of newer files shows
-            what changes. Columns are mapped as with 'hedgerow load'. Cypher scripts, the exports
-            of APOC, Kuzu and LDBC, GML, GEXF, edge lists, node-link JSON and triples become
+            what changes. Columns are mapped as with 'hedgerow load'. Graph files, such as Cypher
+            scripts, exports of APOC and Kuzu, GML, GEXF, edge lists and triples, become
             an open graph, or update one. Markdown and the MCP memory file are added to a memory.
             A directory or a ZIP archive stands for its files.
 

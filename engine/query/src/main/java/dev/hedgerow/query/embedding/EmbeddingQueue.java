@@ -107,6 +107,12 @@ public final class EmbeddingQueue {
                     }
                 } catch (RuntimeException e) {
                     LOG.log(Level.DEBUG, "The vectors of a graph were not checked", e);
+                } catch (AssertionError e) {
+                    // This thread serves all graphs.
+                    LOG.log(
+                            Level.ERROR,
+                            "The vectors of " + request.graph() + " were not checked",
+                            e);
                 }
             }
             clock.sleep(PAUSE);

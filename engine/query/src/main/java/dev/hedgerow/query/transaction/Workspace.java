@@ -41,10 +41,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>What a statement must lock is known only after it has executed, and by then its snapshot can
  * be stale. So there are two retry loops. The inner one, {@code executeAndLock}, repeats a
- * statement until it holds its locks and no commit under them is deferredLocks from its snapshot.
- * The outer one, {@link WriteRetries}, repeats a commit that fails validation: {@link
- * #runAndCommit} executes its statement again, while {@link #commit} can only rebase, because the
- * client has seen results.
+ * statement until it holds its locks and no commit under them is missing from its snapshot. The
+ * outer one, {@link WriteRetries}, repeats a commit that fails validation: {@link #runAndCommit}
+ * executes its statement again, while {@link #commit} can only rebase, because the client has seen
+ * results.
  *
  * <p>Changes, locks, read sets and unread results are charged to the job's working memory.
  */

@@ -17,6 +17,9 @@ final class SourceLocations {
     private static final int FILE = 1;
     private static final int LINE = FILE + Integer.BYTES;
 
+    /** A longer location keeps its end, which has the line. */
+    private static final int TEXT_MAX = 4_096;
+
     private final List<String> files = new ArrayList<>();
 
     /** The number of a file. */
@@ -36,7 +39,7 @@ final class SourceLocations {
     }
 
     static byte[] encode(String text) {
-        return text.getBytes(UTF_8);
+        return text.substring(Math.max(0, text.length() - TEXT_MAX)).getBytes(UTF_8);
     }
 
     String decode(byte[] bytes, int from, int to) {

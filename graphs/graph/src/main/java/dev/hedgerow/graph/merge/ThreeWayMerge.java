@@ -351,6 +351,10 @@ final class ThreeWayMerge {
         boolean isInMap() {
             return stored.type() instanceof ValueType.OpenMap;
         }
+
+        boolean isRequired() {
+            return !isInMap() && !stored.nullable();
+        }
     }
 
     private @Nullable Object settle(RowVersions row, Part part, Versions values) {
@@ -378,7 +382,8 @@ final class ThreeWayMerge {
             case Resolution.Ours _ -> values.ours();
             case Resolution.Theirs _ -> values.theirs();
             case Resolution.Base _ -> {
-                if (JoinedRow.UNSETTLED.equals(values.base())) {
+                if (JoinedRow.UNSETTLED.equals(values.base())
+                        || (values.base() == null && part.isRequired())) {
                     violations.add(id, "the branches have no common value", OTHER_CHOICE);
                     yield values.ours();
                 }
@@ -469,8 +474,7 @@ final class ThreeWayMerge {
             }
             case Resolution.Ours _, Resolution.Theirs _ -> choice;
             case Resolution.Base _ -> {
-                if (kind == MergeConflict.Kind.ID_COLLISION
-                        || !Objects.equals(JoinedRow.settled(row.base()), row.base())) {
+                if (kind == MergeConflict.Kind.ID_COLLISION || !hasWholeBase(row)) {
                     violations.add(id, "the branches have no common row", "choose ours or theirs");
                     yield null;
                 }
@@ -484,6 +488,18 @@ final class ThreeWayMerge {
                 yield null;
             }
         };
+    }
+
+    /**
+     * A virtual base can have disputed values, and one with another schema can lack required ones.
+     */
+    private boolean hasWholeBase(RowVersions row) {
+        Map<Integer, Object> base = row.base();
+        return base == null
+                || (base.equals(JoinedRow.settled(base))
+                        && rowMapper.of(row.ref()).type().properties().stream()
+                                .allMatch(each ->
+                                        each.nullable() || base.containsKey(each.number())));
     }
 
     private ConflictRow conflict(

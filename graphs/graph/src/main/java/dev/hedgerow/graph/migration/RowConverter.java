@@ -28,7 +28,7 @@ public final class RowConverter {
 
     private final Map<Integer, Source> sources = new LinkedHashMap<>();
     private final Set<Integer> inputs = new HashSet<>();
-    private final List<Property> dropped = new ArrayList<>();
+    private final List<Property> missing = new ArrayList<>();
 
     /**
      * Stands for a value that does not convert. It is a value, so that a merge can prefer the side
@@ -83,10 +83,11 @@ public final class RowConverter {
     }
 
     /**
-     * The inputs of conversions that were dropped before the version of the rows. They are null.
+     * The inputs of conversions that the rows neither have nor can compute, because they were
+     * dropped before their version, or added after it.
      */
-    public List<Property> droppedInputs() {
-        return dropped;
+    public List<Property> missingInputs() {
+        return missing;
     }
 
     /** The row with the input in place of each value that does not convert, for messages. */
@@ -130,13 +131,15 @@ public final class RowConverter {
     }
 
     private Source input(Origin origin, EntityType owner, Property property) {
-        if (origin.type().shape().find(property.number()).isEmpty()
-                && origin.history()
-                        .hadProperty(origin.version(), owner.number(), property.number())) {
-            dropped.add(property);
-            return _ -> null;
+        int number = property.number();
+        if (origin.type().shape().find(number).isPresent()) {
+            return source(origin, owner, property);
         }
-        return source(origin, owner, property);
+        boolean wasDropped = origin.history().hadProperty(origin.version(), owner.number(), number);
+        if (wasDropped || !owner.shape().conversions().containsKey(number)) {
+            missing.add(property);
+        }
+        return wasDropped ? _ -> null : source(origin, owner, property);
     }
 
     private static Source cast(Source input, Property property) {

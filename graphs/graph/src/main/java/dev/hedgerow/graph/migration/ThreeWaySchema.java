@@ -44,15 +44,16 @@ public final class ThreeWaySchema {
         this.theirs = theirs;
     }
 
-    /** Checks that neither side has dropped a property that the other one has converted. */
+    /** Checks that neither side has dropped a property or type that the other one has converted. */
     public void checkInputs(SchemaHistory history, Schema merged) {
         for (TypeRowCodec rows : new RowMapper(merged).all()) {
             int number = rows.type().number();
             for (Schema side : List.of(ours, theirs)) {
+                checkOriginal(history, side, rows.type());
                 side.find(number).stream()
                         .flatMap(own ->
                                 new RowConverter(history, side.version(), own, rows.type())
-                                        .droppedInputs().stream())
+                                        .missingInputs().stream())
                         .filter(input ->
                                 base.find(number)
                                         .flatMap(old -> old.shape().find(input.number()))
@@ -63,6 +64,20 @@ public final class ThreeWaySchema {
                         });
             }
         }
+    }
+
+    /** A new key makes a type the copy of another one, which the side must not have dropped. */
+    private void checkOriginal(SchemaHistory history, Schema side, EntityType type) {
+        RowDefinition.Conversion copy = type.shape().conversions().get(RowDefinition.ROWS);
+        if (copy == null
+                || side.find(type.number()).or(() -> side.find(copy.replaces())).isPresent()) {
+            return;
+        }
+        if (base.find(copy.replaces()).isPresent()) {
+            throw new BothChanged(type.name());
+        }
+        checkOriginal(
+                history, side, history.schema(copy.from()).find(copy.replaces()).orElseThrow());
     }
 
     /** Both sides changed the same part of the schema in different ways. */

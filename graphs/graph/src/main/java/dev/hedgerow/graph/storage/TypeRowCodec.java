@@ -174,9 +174,9 @@ public final class TypeRowCodec {
      * What a complete row of an open graph violates. A part of a row does not tell which rules
      * apply.
      */
-    public List<Violation> violations(@Nullable Map<Integer, Object> values, String prefix) {
+    public List<Violation> violations(@Nullable Map<Integer, Object> values, String location) {
         return values != null && isOpen()
-                ? OpenRow.of(values).violations(constraints, prefix)
+                ? OpenRow.of(values).violations(constraints, location)
                 : List.of();
     }
 
