@@ -91,6 +91,7 @@ class SearchModelTest {
             Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
     private final long seed = Seeds.next();
     private final SplittableRandom random = new SplittableRandom(seed);
+    private final String metric = any(List.of("cosine", "l2", "dot"));
     private final List<String> branches = new ArrayList<>(List.of("main"));
     private final List<ViewAddress> commits = new ArrayList<>();
 
@@ -107,16 +108,30 @@ class SearchModelTest {
     @Test
     @LongTier
     void typedGraphIsSearchedAsAFreshIndexWouldBe() throws IOException {
-        check(TYPED);
+        deleteSingleRows(check(TYPED), "Doc");
     }
 
     @Test
     void openGraphIsSearchedAsAFreshIndexWouldBe() throws IOException {
-        check(OPEN);
+        deleteSingleRows(check(OPEN), "Doc|Memo");
     }
 
-    private void check(String schema) throws IOException {
-        String metric = List.of("cosine", "l2", "dot").get(random.nextInt(3));
+    /**
+     * An index is derived from its last version only if a chunk is unchanged, which random steps
+     * seldom leave.
+     */
+    private void deleteSingleRows(OpenStore node, String labels) throws IOException {
+        for (int i = 0; i < 6; i++) {
+            var _ = node.run("main", "MATCH (n:Doc) WITH n ORDER BY n.id LIMIT 1 DELETE n");
+            var _ =
+                    compare(
+                            node.version("main"),
+                            labels,
+                            "seed %d, deletion %d".formatted(seed, i));
+        }
+    }
+
+    private OpenStore check(String schema) throws IOException {
         Graph graph =
                 new Graphs(store, environment)
                         .create(
@@ -179,10 +194,10 @@ class SearchModelTest {
                     compare(
                             version,
                             schema.equals(OPEN) ? "Doc|Memo" : "Doc",
-                            metric,
                             "seed %d, step %d".formatted(seed, step));
         }
         assertThat(found).as("seed %d", seed).isGreaterThan(1_000);
+        return node;
     }
 
     private String earlier() {
@@ -302,8 +317,7 @@ class SearchModelTest {
     }
 
     /** Returns the number of hits. */
-    private int compare(GraphVersion version, String labels, String metric, String place)
-            throws IOException {
+    private int compare(GraphVersion version, String labels, String place) throws IOException {
         String key = version.schema().isOpen() ? "elementId(%s)" : "%s.id";
         List<List<@Nullable Object>> rows =
                 ask(

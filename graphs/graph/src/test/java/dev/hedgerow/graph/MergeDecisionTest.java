@@ -1,6 +1,7 @@
 package dev.hedgerow.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.MergeConflict.Side;
@@ -10,11 +11,17 @@ import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeRequest.Heads;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Transaction;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -198,5 +205,45 @@ class MergeDecisionTest {
         for (int i = 0; i < count; i++) {
             test.commitTo(branch, test.person("p" + i, "age", age));
         }
+    }
+
+    @Test
+    void noFailedReadOfThePastIsTakenForLostHistory() {
+        try (var test = new TestGraph(StoreKind.MEMORY, folder)) {
+            test.graph.createBranch(CreateBranch.of("dev", "ann"));
+            test.commitTo("dev", test.person("ann"));
+            var request = MergeRequest.of("dev", "main", "ann");
+            var untilFault = new AtomicInteger();
+            test.store.wrap(tx -> failingOnce(untilFault, tx));
+
+            for (int read = 1; ; read++) {
+                untilFault.set(read);
+                Throwable thrown = catchThrowable(() -> test.graph.merge(request));
+                if (untilFault.get() > 0) {
+                    assertThat(read).isGreaterThan(1);
+                    break;
+                }
+                assertThat(thrown)
+                        .as("read %d", read)
+                        .extracting("failure")
+                        .isEqualTo(Failure.INPUT_OUTPUT);
+            }
+        }
+    }
+
+    /** Counts the snapshots of the past down, and fails to open the one that reaches zero. */
+    private static Transaction failingOnce(AtomicInteger untilFault, Transaction tx) {
+        InvocationHandler failing =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("asOf") && untilFault.decrementAndGet() == 0) {
+                        throw HedgerowException.of(Failure.INPUT_OUTPUT);
+                    }
+                    return method.invoke(tx, arguments);
+                };
+        return (Transaction)
+                Proxy.newProxyInstance(
+                        Transaction.class.getClassLoader(),
+                        new Class<?>[] {Transaction.class},
+                        failing);
     }
 }

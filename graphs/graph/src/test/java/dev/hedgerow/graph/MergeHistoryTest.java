@@ -10,14 +10,9 @@ import dev.hedgerow.graph.MergeOutcome.Merged;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Transaction;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -291,42 +286,7 @@ class MergeHistoryTest {
 
     @Test
     void branchCannotBeMergedIntoItself() {
-        try (var test = new TestGraph(StoreKind.MEMORY, folder)) {
-            assertThatThrownBy(() -> test.graph.merge(MergeRequest.of("main", "main", "ann")))
-                    .hasMessageContaining("into itself");
-        }
-    }
-
-    @Test
-    void failedReadOfTheBaseIsNotTakenForLostHistory() {
-        try (var test = new TestGraph(StoreKind.MEMORY, folder)) {
-            test.graph.createBranch(CreateBranch.of("dev", "ann"));
-            CommitTimestamp base = test.commitTo("dev", test.person("ann")).commit();
-            var _ = test.graph.merge(MergeRequest.of("dev", "main", "ann"));
-            test.commitTo("dev", test.person("bob"));
-            test.store.wrap(tx -> unreadableFrom(base, tx));
-
-            assertThatThrownBy(() -> test.graph.merge(MergeRequest.of("dev", "main", "ann")))
-                    .isInstanceOfSatisfying(
-                            HedgerowException.class,
-                            e -> assertThat(e.failure()).isEqualTo(Failure.INPUT_OUTPUT));
-        }
-    }
-
-    /** The transaction fails to open the past from a timestamp on. */
-    private static Transaction unreadableFrom(CommitTimestamp first, Transaction tx) {
-        InvocationHandler failing =
-                (_, method, arguments) -> {
-                    if (method.getName().equals("asOf")
-                            && !first.isAfter((CommitTimestamp) arguments[1])) {
-                        throw HedgerowException.of(Failure.INPUT_OUTPUT);
-                    }
-                    return method.invoke(tx, arguments);
-                };
-        return (Transaction)
-                Proxy.newProxyInstance(
-                        Transaction.class.getClassLoader(),
-                        new Class<?>[] {Transaction.class},
-                        failing);
+        assertThatThrownBy(() -> test.graph.merge(MergeRequest.of(MAIN, MAIN, "ann")))
+                .hasMessageContaining("into itself");
     }
 }
