@@ -3,7 +3,7 @@
 From the root of a clone:
 
     ./hedgerow package
-    pip install dist/target/wheels/*.whl graphiti-core
+    pip install dist/target/wheels/*.whl graphiti-core httpx
     python examples/graphiti/agents.py
 
 The agents store entities and their vectors directly, so that this runs without the key of a model.

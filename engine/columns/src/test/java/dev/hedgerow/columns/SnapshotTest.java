@@ -10,6 +10,7 @@ import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -293,5 +295,20 @@ class SnapshotTest {
     void fullDiskIsReported() throws IOException {
         Files.write(folder.resolve("graphs"), new byte[1]);
         assertThatThrownBy(this::head).hasMessageContaining("could not be used");
+    }
+
+    @Test
+    void forkOfADeletedBranchSpillsLikeAnyOther() {
+        graph.createBranch(CreateBranch.of("parent", "ann"));
+        List<Row> rows = IntStream.range(0, PERSONS).mapToObj(i -> person(i, 99)).toList();
+        graph.write(WriteRequest.of("parent", rows, "ann")).orThrow();
+        graph.createBranch(CreateBranch.of("fork", "ann").from(new ViewAddress.Head("parent")));
+        graph.deleteBranch("parent");
+        var fork = new OpenStore(store, graph, versions, environment);
+        String count = "MATCH (p:Person {age: 99}) RETURN count(p)";
+
+        assertThat(fork.run("fork", count)).containsExactly(List.of((long) PERSONS));
+        graph.write(WriteRequest.of("fork", List.of(person(0, 1)), "ann")).orThrow();
+        assertThat(fork.run("fork", count)).containsExactly(List.of(PERSONS - 1L));
     }
 }

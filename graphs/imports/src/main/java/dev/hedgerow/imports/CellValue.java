@@ -149,7 +149,13 @@ final class CellValue {
         if (type == ValueType.Scalar.DATE) {
             return Cells.isDate(cells, row);
         }
-        return isOpaque && !Cells.isNullWord(cells, row);
+        // An array of PostgreSQL, such as {}, can look like JSON, but the load takes it for an
+        // object.
+        return isOpaque
+                && !Cells.isNullWord(cells, row)
+                && (!(type instanceof ValueType.ListOf)
+                        || (cells.textFrom(row) < cells.textTo(row)
+                                && cells.text()[cells.textFrom(row)] == '['));
     }
 
     private boolean isString() {

@@ -339,4 +339,22 @@ class ColumnBatchesTest {
         return InputFile.parse(path, List.of(), InputFile.Progress.NONE)
                 .with(choice, InputFile.Dialect.DEFAULT);
     }
+
+    @Test
+    void emptyArrayOfPostgresIsAnEmptyList() {
+        Property list =
+                Schemas.parse("s", "node T { p: [F64]? }")
+                        .node("T")
+                        .orElseThrow()
+                        .property("p")
+                        .orElseThrow();
+        var cells = new RawVector("c");
+        cells.add("{}");
+        IntStream.range(0, 29).forEach(_ -> cells.add(List.of(0.5)));
+        var column = new ColumnProfile("c");
+        column.add(cells, false);
+
+        assertThat(loaded(list, new CellValue(list, column, false).values(cells).raw(0)))
+                .contains(List.of());
+    }
 }

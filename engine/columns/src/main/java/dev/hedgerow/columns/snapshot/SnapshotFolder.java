@@ -13,6 +13,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
@@ -277,11 +278,21 @@ public final class SnapshotFolder {
         snapshot.file().writeDirectory(directory.toByteArray());
     }
 
-    /** The commit if the log of the branch has it. */
+    /**
+     * The commit if the log of the branch has it. Forks and tags still read the commits of a
+     * deleted branch.
+     */
     private static Optional<Commit> logged(Graph graph, String branch, CommitTimestamp commit) {
-        return graph.log(branch, Optional.of(commit.next()), 1).stream()
-                .filter(each -> each.id().equals(commit))
-                .findFirst();
+        try {
+            return graph.log(branch, Optional.of(commit.next()), 1).stream()
+                    .filter(each -> each.id().equals(commit))
+                    .findFirst();
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.BRANCH_NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /** Another release may write a commit differently. Then the graph is read again. */

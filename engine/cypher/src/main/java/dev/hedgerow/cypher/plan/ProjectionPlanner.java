@@ -72,8 +72,10 @@ final class ProjectionPlanner {
         var assignments = new ArrayList<SlotAssignment>();
         Scope columns = columns(projection, rewritten, scope, source, assignments);
         Scope others = grouping == null ? source : source.internal();
-        Scope visible = (projection.distinct() ? scope.onlyImports() : others).withAll(columns);
-        if (projection.distinct()) {
+        // Groups are distinct already, and their sort can need grouping keys that are no columns.
+        boolean deduplicates = projection.distinct() && grouping == null;
+        Scope visible = (deduplicates ? scope.onlyImports() : others).withAll(columns);
+        if (deduplicates) {
             project(assignments);
             var distinct = new Distinct(List.copyOf(columns.visible().values()));
             boolean stopsEarly = projection.limit() != null && projection.order().isEmpty();
