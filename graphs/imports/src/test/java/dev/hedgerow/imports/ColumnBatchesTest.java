@@ -200,8 +200,13 @@ class ColumnBatchesTest {
                     if (!loaded(property, values.raw(row))
                             .equals(loaded(property, asJson(expected)))) {
                         fail(
-                                "seed %d: %s as %s is %s, not %s",
-                                seed, raw.get(row), property.type(), values.raw(row), expected);
+                                "seed %d: %s as %s is %s, not %s, in %s",
+                                seed,
+                                raw.get(row),
+                                property.type(),
+                                values.raw(row),
+                                expected,
+                                raw);
                     }
                 }
             }
@@ -341,7 +346,7 @@ class ColumnBatchesTest {
     }
 
     @Test
-    void emptyArrayOfPostgresIsAnEmptyList() {
+    void emptyArrayOfPostgresIsAnEmptyListAlsoInAMixedColumn() {
         Property list =
                 Schemas.parse("s", "node T { p: [F64]? }")
                         .node("T")
@@ -349,12 +354,11 @@ class ColumnBatchesTest {
                         .property("p")
                         .orElseThrow();
         var cells = new RawVector("c");
-        cells.add("{}");
-        IntStream.range(0, 29).forEach(_ -> cells.add(List.of(0.5)));
+        List.of(new RealList(new double[] {0.5}, false), "word", "{}").forEach(cells::add);
         var column = new ColumnProfile("c");
         column.add(cells, false);
 
-        assertThat(loaded(list, new CellValue(list, column, false).values(cells).raw(0)))
+        assertThat(loaded(list, new CellValue(list, column, false).values(cells).raw(2)))
                 .contains(List.of());
     }
 }
