@@ -82,7 +82,8 @@ class FullDiskTest {
                 .contains("tea");
         disk.makeRoom();
         assertThat(tools.call("remember", fact("Anna likes coffee.")).propertyNames())
-                .containsExactly("ids");
+                .as("the refused fact is not known, and resembles the first")
+                .containsExactly("ids", "similar", "note");
     }
 
     private static Map<String, Object> fact(String text) {

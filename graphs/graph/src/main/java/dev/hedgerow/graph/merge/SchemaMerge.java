@@ -106,13 +106,11 @@ final class SchemaMerge {
         if (known.contains(theirs)) {
             return new Result(target, graphContext.rows(ours), false, List.of());
         }
-        Set<Integer> common = SchemaVersions.ancestors(reader, graphContext.id(), theirs);
-        if (common.contains(ours)) {
+        Set<Integer> before = SchemaVersions.ancestors(reader, graphContext.id(), theirs);
+        if (before.contains(ours)) {
             return new Result(target, graphContext.rows(theirs), false, List.of());
         }
-        List<Integer> before = List.copyOf(common);
-        common.retainAll(known);
-        int base = common.stream().mapToInt(version -> version).max().orElseThrow();
+        int base = newestCommon(known, before);
         var merge =
                 new ThreeWaySchema(
                         graphContext.rows(base).schema(),
@@ -157,11 +155,7 @@ final class SchemaMerge {
         RowMapper present = graphContext.rows(into.schemaVersion());
         Schema target = present.schema();
         Set<Integer> known = SchemaVersions.ancestors(reader, graphContext.id(), target.version());
-        int common =
-                SchemaVersions.ancestors(reader, graphContext.id(), base).stream()
-                        .filter(known::contains)
-                        .max(Integer::compare)
-                        .orElseThrow();
+        int common = newestCommon(known, SchemaVersions.ancestors(reader, graphContext.id(), base));
         Schema before = graphContext.rows(base).schema();
         if (!hasOnlyGrown(graphContext.rows(common).schema(), before)) {
             throw HedgerowException.of(
@@ -228,6 +222,10 @@ final class SchemaMerge {
                 }
             }
         }
+    }
+
+    private static int newestCommon(Set<Integer> versions, Set<Integer> others) {
+        return others.stream().filter(versions::contains).max(Integer::compare).orElseThrow();
     }
 
     private static boolean hasOnlyGrown(Schema before, Schema after) {
