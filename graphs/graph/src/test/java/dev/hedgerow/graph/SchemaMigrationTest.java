@@ -342,4 +342,31 @@ class SchemaMigrationTest {
     private MergeOutcome takeBase(MergeRequest request) {
         return test.graph.merge(request.otherwise(new MergeRequest.Resolution.Base()));
     }
+
+    @Test
+    void dropAfterAConversionThatBothSidesHaveMadeIsRejectedIfTheOtherConvertsAgain() {
+        test.migrate(MAIN, NUMERIC);
+        test.migrate("dev", NUMERIC);
+        test.migrate("dev", SCHEMA.replace("age: String?", ""));
+        test.migrate(MAIN, SCHEMA);
+
+        assertThatThrownBy(() -> merge(MAIN, "dev"))
+                .hasMessageContaining("both changed Person.age");
+    }
+
+    @Test
+    void logListsARowThatLosesItsValueThroughADroppedConversion() {
+        String withSize = SCHEMA.replace("age:", "size: %s? @default(\"1\")  age:");
+        test.migrate("dev", withSize.formatted("String"));
+        var _ = pick(Source.CHERRY_PICK, test.graph.head("dev"));
+        test.migrate(MAIN, SCHEMA);
+        test.migrate("dev", withSize.formatted("I32"));
+
+        assertThat(merge("dev", MAIN)).isInstanceOf(MergeOutcome.Merged.class);
+
+        assertThat(test.state(MAIN)).isNotEqualTo(test.state("dev"));
+        assertThat(test.graph.log(MAIN, Optional.empty(), 1).getFirst().counts().total())
+                .as("ann and bob")
+                .isEqualTo(2);
+    }
 }

@@ -269,7 +269,9 @@ final class MergeDecisions implements AutoCloseable {
         private boolean needsRewrite(
                 Optional<Entry> stored, @Nullable Map<Integer, Object> merged) {
             return isRewritten
-                    && stored.filter(row -> !type.rows().decode(row.value()).equals(merged))
+                    && stored.filter(row ->
+                                    !type.rows().decode(row.value()).equals(merged)
+                                            || schemas().writesAllRows(type.type().number()))
                             .isPresent();
         }
 

@@ -144,6 +144,17 @@ public final class MergeSchemas {
         return rewritten.contains(type);
     }
 
+    /**
+     * Whether every row of the type must be written. A conversion logs no rows, so readers assume
+     * that it gives an unlisted row the same value on every branch. That is false if the target has
+     * dropped its input.
+     */
+    public boolean writesAllRows(int type) {
+        return isRewritten(type)
+                && target.find(type).isPresent()
+                && converter(target, result.schema(), type).hasDroppedInput();
+    }
+
     /** The unique rules of a type whose entries must be built. */
     public List<Constraint.Unique> rebuilt(int type) {
         return rebuilt.getOrDefault(type, List.of());

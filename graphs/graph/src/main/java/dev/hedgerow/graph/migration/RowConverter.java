@@ -29,6 +29,7 @@ public final class RowConverter {
     private final Map<Integer, Source> sources = new LinkedHashMap<>();
     private final Set<Integer> inputs = new HashSet<>();
     private final List<Property> missing = new ArrayList<>();
+    private boolean hasDroppedInput;
 
     /**
      * Stands for a value that does not convert. It is a value, so that a merge can prefer the side
@@ -90,6 +91,11 @@ public final class RowConverter {
         return missing;
     }
 
+    /** Whether a conversion gets null for an input that the rows have dropped. */
+    public boolean hasDroppedInput() {
+        return hasDroppedInput;
+    }
+
     /** The row with the input in place of each value that does not convert, for messages. */
     public static @Nullable Map<Integer, Object> shown(@Nullable Map<Integer, Object> row) {
         if (row == null) {
@@ -139,7 +145,20 @@ public final class RowConverter {
         if (wasDropped || !owner.shape().conversions().containsKey(number)) {
             missing.add(property);
         }
-        return wasDropped ? _ -> null : source(origin, owner, property);
+        if (!wasDropped) {
+            return source(origin, owner, property);
+        }
+        hasDroppedInput = true;
+        // What the dropped property was converted from is missing too.
+        missing.addAll(
+                new RowConverter(
+                                origin.history(),
+                                origin.version(),
+                                origin.type(),
+                                owner,
+                                List.of(property))
+                        .missing);
+        return _ -> null;
     }
 
     private static Source cast(Source input, Property property) {
