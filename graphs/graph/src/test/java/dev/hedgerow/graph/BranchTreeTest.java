@@ -48,7 +48,10 @@ final class BranchTreeTest {
 
     @BeforeEach
     void open() {
-        test = new TestGraph(StoreKind.MEMORY, folder, SCHEMA);
+open(StoreKind.MEMORY);
+}
+
+private void open(StoreKind kind) { test = new TestGraph(kind, folder, SCHEMA);
         graph = test.graph;
         test.commit(test.person("ann", "age", 0), test.person("bob"));
     }
@@ -349,6 +352,9 @@ final class BranchTreeTest {
     /** Each level then has an entry for all levels above it. */
     @Test
     void chainThatIsMergedLevelByLevelProtectsEachBaseOnceAndCanBeDeleted() {
+// A thousand levels end with a million rows, which a disk in the heap cannot hold.
+close();
+open(StoreKind.ROCKS);
         int depth = Scale.of(1_000, 100);
         chain(1, depth);
         for (int level = depth; level > 0; level--) {

@@ -224,7 +224,14 @@ public final class MergeBase {
             // if several bases differ, a merge may have kept its own row, which is in no log
             since = best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
         }
-        return eachChanged(since, more) && (!hasSettled(since) || eachDifferent(more));
+        boolean compares = hasSettled(since);
+        var logs = new TreeMap<>(beyond(since));
+        if (compares && best.size() == 1) {
+            // The comparison finds what came from third branches, as it must once they are dropped.
+            // Their logs repeat a row for each merge that has passed it on.
+            logs.keySet().removeIf(each -> merged.lineage().upTo(each).equals(CommitTimestamp.ZERO));
+        }
+        return eachLogged(logs, since, more) && (!compares || eachDifferent(more));
     }
 
     /** The entries of the merged branch that are later than those of another state. */
@@ -288,11 +295,9 @@ public final class MergeBase {
         return branch.get(space -> space.row(ref)).map(Entry::value).orElse(null);
     }
 
-    /**
-     * The rows that were changed by commits that the merged branch has, and another state lacks.
-     */
-    private boolean eachChanged(VersionVector without, Predicate<Ref> more) {
-        for (var branch : beyond(without).entrySet()) {
+    /** The rows of the commits that another state lacks, in these logs up to their timestamps. */
+    private boolean eachLogged(Map<Long, CommitTimestamp> logs, VersionVector without, Predicate<Ref> more) {
+        for (var branch : logs.entrySet()) {
             var layer = new Layer(new BranchKeys(graph, branch.getKey()), now);
             CommitTimestamp after = without.of(branch.getKey());
             if (!History.eachChangedBetween(layer, after, branch.getValue(), more)) {
