@@ -48,10 +48,11 @@ final class BranchTreeTest {
 
     @BeforeEach
     void open() {
-open(StoreKind.MEMORY);
-}
+        open(StoreKind.MEMORY);
+    }
 
-private void open(StoreKind kind) { test = new TestGraph(kind, folder, SCHEMA);
+    private void open(StoreKind kind) {
+        test = new TestGraph(kind, folder, SCHEMA);
         graph = test.graph;
         test.commit(test.person("ann", "age", 0), test.person("bob"));
     }
@@ -352,9 +353,9 @@ private void open(StoreKind kind) { test = new TestGraph(kind, folder, SCHEMA);
     /** Each level then has an entry for all levels above it. */
     @Test
     void chainThatIsMergedLevelByLevelProtectsEachBaseOnceAndCanBeDeleted() {
-// A thousand levels end with a million rows, which a disk in the heap cannot hold.
-close();
-open(StoreKind.ROCKS);
+        // A thousand levels end with a million rows, which a disk in the heap cannot hold.
+        close();
+        open(StoreKind.ROCKS);
         int depth = Scale.of(1_000, 100);
         chain(1, depth);
         for (int level = depth; level > 0; level--) {

@@ -134,9 +134,7 @@ final class RequestContent implements HttpCall.Content {
     @Override
     public Form form(String filePart) {
         long bytesMax = settings.limits().bodies().uploadBytesMax();
-        long length = request.getLength() < 0 ? bytesMax : request.getLength();
-        // fields and small files are in memory, others on disk
-        reservation.take(Math.min(length, (long) PARTS_MAX * FIELD_BYTES_MAX));
+
         String type = String.valueOf(request.getHeaders().get(HttpHeader.CONTENT_TYPE));
         MultiPartConfig config =
                 new MultiPartConfig.Builder()
@@ -149,7 +147,7 @@ final class RequestContent implements HttpCall.Content {
                         .build();
         var claim = DiskClaim.of(account == null ? "" : account, settings.folder());
         try {
-            Content.Source body = Content.Source.from(charged(stream(), claim));
+            Content.Source body = Content.Source.from(charged(stream(), type, claim));
             return form(MultiPartFormData.getParts(body, request, type, config), filePart, claim);
         } catch (RuntimeException e) {
             claim.close();
@@ -159,12 +157,31 @@ final class RequestContent implements HttpCall.Content {
         }
     }
 
-    /** Jetty writes the files of a form itself, so their bytes are charged as it reads them. */
-    private static InputStream charged(InputStream body, DiskClaim claim) {
+    /**
+     * Jetty stores the parts of a form itself, so they are charged as it reads them: all bytes to
+     * the disk, and the beginning of each part, which it may keep, to memory.
+     */
+    private InputStream charged(InputStream body, String type, DiskClaim claim) {
+        byte[] delimiter =
+                ("\n--" + MultiPart.extractBoundary(type)).getBytes(StandardCharsets.US_ASCII);
         return new FilterInputStream(body) {
+            private int matched;
+            private long ofPart;
+
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
                 int count = in.read(bytes, offset, length);
+                int kept = 0;
+                for (int i = offset; i < offset + count; i++) {
+                    kept += ofPart++ < FIELD_BYTES_MAX ? 1 : 0;
+                    matched =
+                            bytes[i] == delimiter[matched] ? matched + 1 : bytes[i] == '\n' ? 1 : 0;
+                    if (matched == delimiter.length) {
+                        matched = 0;
+                        ofPart = 0;
+                    }
+                }
+                reservation.take(kept);
                 try {
                     claim.add(Math.max(0, count));
                 } catch (IOException e) {

@@ -374,6 +374,21 @@ class HttpServerLoadTest {
         assertThat(post("/forms", "multipart/form-data; boundary=b", body)).endsWith("[\"node\"]");
     }
 
+    @Test
+    void formTakesMemoryForItsPartsAndNotForItsLength() throws IOException {
+        start(10, 5, timeouts(LONG, LONG));
+        String type = "multipart/form-data; boundary=b";
+        String head = "--b\r\nContent-Disposition: form-data; name=\"%s\"%s\r\n\r\n";
+        String file = head.formatted("file", "; filename=\"a\"") + "y".repeat(1_020_000) + "\r\n";
+        String field = head.formatted("node", "") + "y".repeat(10_200) + "\r\n";
+
+        assertThat(post("/forms", type, file + "--b--\r\n")).startsWith("HTTP/1.1 200");
+        until(() -> bodies() == 0);
+        assertThat(post("/forms", type, field.repeat(100) + "--b--\r\n"))
+                .startsWith("HTTP/1.1 413")
+                .contains("needs more than");
+    }
+
     private double bodies() {
         return gauge("bodies.bytes");
     }

@@ -229,7 +229,8 @@ public final class MergeBase {
         if (compares && best.size() == 1) {
             // The comparison finds what came from third branches, as it must once they are dropped.
             // Their logs repeat a row for each merge that has passed it on.
-            logs.keySet().removeIf(each -> merged.lineage().upTo(each).equals(CommitTimestamp.ZERO));
+            logs.keySet()
+                    .removeIf(each -> merged.lineage().upTo(each).equals(CommitTimestamp.ZERO));
         }
         return eachLogged(logs, since, more) && (!compares || eachDifferent(more));
     }
@@ -296,7 +297,8 @@ public final class MergeBase {
     }
 
     /** The rows of the commits that another state lacks, in these logs up to their timestamps. */
-    private boolean eachLogged(Map<Long, CommitTimestamp> logs, VersionVector without, Predicate<Ref> more) {
+    private boolean eachLogged(
+            Map<Long, CommitTimestamp> logs, VersionVector without, Predicate<Ref> more) {
         for (var branch : logs.entrySet()) {
             var layer = new Layer(new BranchKeys(graph, branch.getKey()), now);
             CommitTimestamp after = without.of(branch.getKey());

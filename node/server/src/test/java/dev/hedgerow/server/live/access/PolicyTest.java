@@ -107,6 +107,9 @@ final class PolicyTest {
         System.out.println("seed " + seed);
         var random = new SplittableRandom(seed);
         var _ = server.addCell("east").openBolt(BoltLimits.DEFAULT);
+        String mia = user("mia", "staff");
+        String agent = provider.ofAgent("mia", "graphs:propose", "staff");
+        server.policy("rules:\n- {id: all, user: mia, graphs: ['*'], actions: [write]}");
         for (String graph : List.of("a1", "a2", "b")) {
             post(
                     server.token(),
@@ -115,12 +118,14 @@ final class PolicyTest {
                     graph,
                     "placement",
                     graph.equals("a2") ? Map.of("cell", "east") : Map.of());
-            List.of("mia/x", "agent/mia/x")
-                    .forEach(branch ->
-                            post(server.token(), "/%s/branches".formatted(graph), "name", branch));
+            post(server.token(), "/%s/branches".formatted(graph), "name", "mia/x");
+            // Whatever the policy says, an agent writes only to branches of its own.
+            assertThat(
+                            server.tool(agent, "start_branch", Map.of("graph", graph, "name", "x"))
+                                    .body())
+                    .doesNotContain("\"code\"");
         }
         protect("b", 0);
-        String mia = user("mia", "staff");
         int port = server.openBolt(BoltLimits.DEFAULT);
         Driver bolt = drivers.connect(port, "", mia);
         var outcomes = new HashSet<Boolean>();
