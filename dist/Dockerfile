@@ -1,20 +1,26 @@
 # From the root of the repository: docker build --file dist/Dockerfile --tag hedgerow .
-FROM debian:13-slim AS build
-RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl python3-venv
+ARG BASE=debian:13-slim
+
+FROM $BASE AS build
+# With --build-arg ARCHIVE=dist/target/hedgerow-….tar.gz, the image has that archive, and nothing is compiled.
+ARG ARCHIVE
+RUN [ -n "$ARCHIVE" ] || { apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl python3-venv; }
 WORKDIR /source
 COPY . .
-RUN archive=$(./hedgerow package) \
+RUN archive=${ARCHIVE:-$(./hedgerow package)} \
     && mkdir /opt/hedgerow \
     && tar -xzf "$archive" -C /opt/hedgerow --strip-components 1
 
-FROM debian:13-slim
+FROM $BASE
 COPY --from=build /opt/hedgerow /opt/hedgerow
 RUN apt-get update && apt-get install --yes --no-install-recommends curl && rm -r /var/lib/apt/lists/* \
     && useradd --no-create-home --uid 7420 --home-dir /var/lib/hedgerow hedgerow \
     && install --directory --owner hedgerow --mode 700 /var/lib/hedgerow
-USER hedgerow
+# Kubernetes can tell only from a number that this is not root.
+USER 7420
 WORKDIR /var/lib/hedgerow
-VOLUME /var/lib/hedgerow
+# Commands convert files in /tmp, which must be writable also under a read-only root.
+VOLUME /var/lib/hedgerow /tmp
 # A node that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
 ENV PATH=/opt/hedgerow/bin:$PATH HEDGEROW_DATA=/var/lib/hedgerow HEDGEROW_BIND=0.0.0.0
 EXPOSE 7420 7421 7687

@@ -30,19 +30,19 @@
               <target>
                 <!-- libraries of earlier builds would stay on the class path -->
                 <delete dir="${project.build.directory}/hedgerow"/>
-                <!-- Linux with glibc on x86-64 and arm64, and macOS, which no longer runs on x86-64 -->
+                <!-- Linux with glibc on x86-64 and arm64, macOS on arm64, and Windows on x86-64 -->
                 <zip destfile="${project.build.directory}/native/rocksdbjni-${dep.rocksdb}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}"
-                              excludes="*musl* *linux32* *ppc64le* *s390x* *riscv64* *win64* *osx-x86_64*"/>
+                              excludes="*musl* *linux32* *ppc64le* *s390x* *riscv64* *osx-x86_64*"/>
                 </zip>
                 <zip destfile="${project.build.directory}/native/zstd-jni-${dep.zstd}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${com.github.luben:zstd-jni:jar}"
-                              includes="META-INF/** com/** linux/amd64/** linux/aarch64/** darwin/aarch64/**"/>
+                              includes="META-INF/** com/** linux/amd64/** linux/aarch64/** darwin/aarch64/** win/amd64/**"/>
                 </zip>
                 <zip destfile="${project.build.directory}/native/snappy-java-${dep.snappy}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${org.xerial.snappy:snappy-java:jar}" excludes="org/xerial/snappy/native/**"/>
                   <zipfileset src="${org.xerial.snappy:snappy-java:jar}"
-                              includes="**/Linux/x86_64/* **/Linux/aarch64/* **/Mac/aarch64/*"/>
+                              includes="**/Linux/x86_64/* **/Linux/aarch64/* **/Mac/aarch64/* **/Windows/x86_64/*"/>
                 </zip>
                 <zip destfile="${project.build.directory}/native/onnxruntime-${dep.onnxruntime}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${com.microsoft.onnxruntime:onnxruntime:jar}" excludes="**/win-*/** **/*.dSYM/**"/>

@@ -45,4 +45,7 @@
       <includes><include>helm/**</include><include>monitoring/**</include></includes>
     </fileSet>
   </fileSets>
+  <files>
+    <file><source>${project.basedir}/src/launcher.options</source><outputDirectory>lib</outputDirectory></file>
+  </files>
 </assembly>

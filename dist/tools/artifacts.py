@@ -1,9 +1,11 @@
 """Writes the archive, the wheels, the SBOM and their checksums (decision 0101).
 
-Run by `package`, which has put a Java runtime and the client's wheel into STAGING:
-artifacts.py STAGING OUTPUT [--slim]. Entries are sorted, and have fixed times and modes.
+They are for this kind of machine, from the built distribution and the JDK of JAVA_HOME. Windows
+gets only wheels, and runs this script without `package`. Entries are sorted, and have fixed times
+and modes.
 """
 
+import argparse
 import base64
 import gzip
 import hashlib
@@ -13,9 +15,11 @@ import os
 import platform
 import re
 import shutil
+import struct
 import subprocess
 import sys
 import tarfile
+import tempfile
 import zipfile
 from collections.abc import Iterable
 from datetime import datetime
@@ -32,15 +36,23 @@ WHEEL_BYTES_MAX = 100_000_000
 
 ONNX = re.compile(r"lib/(hedgerow-onnx|onnxruntime-.*|tokenizers-.*)\.jar")
 EC2 = re.compile(r"lib/(hedgerow-ec2|ec2-.*)\.jar")
-NATIVE = re.compile(r".*\.(so|dylib|jnilib)")
+NATIVE = re.compile(r".*\.(so|dylib|jnilib|dll)")
+#: java.se, because libraries load classes by reflection, which jdeps cannot see. Then what we and
+#: libraries use of the JDK itself, the character sets of imports, and jcmd and JFR for operators.
+MODULES = (
+    "java.se,jdk.unsupported,jdk.management,jdk.net,jdk.httpserver,jdk.zipfs,jdk.security.auth,"
+    "jdk.incubator.vector,jdk.charsets,jdk.jcmd,jdk.jfr"
+)
 
-MACHINE = f"{platform.system().lower()}-{platform.machine()}"
+MACHINE = f"{platform.system().lower()}-{platform.machine().lower()}"
+IS_WINDOWS = sys.platform == "win32"
 #: The tag of the wheels, and the names of the native libraries. RocksDB needs GLIBCXX_3.4.22 and
 #: CXXABI_1.3.11, which manylinux promises from 2_27 on. ONNX Runtime needs that glibc.
 PLATFORMS = {
-    "linux-x86_64": ("manylinux_2_27_x86_64", r"linux64|x86_64|amd64|x64"),
+    "linux-x86_64": ("manylinux_2_27_x86_64", r"(linux64|x86_64|amd64|x64).*\.so$"),
     "linux-aarch64": ("manylinux_2_27_aarch64", r"linux.*aarch.?64"),
     "darwin-arm64": ("macosx_14_0_arm64", r"osx|darwin|mac"),
+    "windows-amd64": ("win_amd64", r"(win64|x86_64|amd64|x64).*\.dll$"),
 }
 
 #: The content of files, and whether they are executable, by their paths.
@@ -57,6 +69,51 @@ def read(folder: Path, prefix: str = "") -> Files:
         for file in folder.rglob("*")
         if file.is_file()
     }
+
+
+def run(*command: object) -> None:
+    subprocess.run(list(map(str, command)), stdout=sys.stderr, check=True)
+
+
+def java_runtime(staging: Path, linked: Path | None) -> Files:
+    runtime = staging / "runtime"
+    if linked:
+        shutil.copytree(linked, runtime)
+    else:
+        # The output of jlink 25 depends on the order of Set.of, which is random except in a JVM
+        # that records a cache.
+        own = ["-J-XX:AOTMode=record", f"-J-XX:AOTConfiguration={staging / 'unused'}"]
+        own += ["-J-Xlog:disable", "-J-XX:TieredStopAtLevel=1"]
+        options = ["--add-modules", MODULES, "--no-header-files", "--no-man-pages"]
+        run(Path(os.environ["JAVA_HOME"], "bin/jlink"), *own, *options, "--output", runtime)
+    if IS_WINDOWS:
+        java = runtime / "bin/java.exe"
+        java.write_bytes(with_utf8_code_page(java.read_bytes()))
+    # The class archives of the JDK, for commands and for a node. Unlike those that build on them,
+    # they are reproducible.
+    run(runtime / "bin/java", "-Xshare:dump")
+    run(runtime / "bin/java", "-XX:+UseCompactObjectHeaders", "-Xshare:dump")
+    return read(runtime, "runtime/")
+
+
+def with_utf8_code_page(executable: bytes) -> bytes:
+    """The JVM and RocksDB take arguments and paths in the ANSI code page (decision 0144).
+
+    In the manifest, the setting takes the place of those for displays, so no offset changes.
+    """
+    setting = (
+        b'<activeCodePage xmlns="http://schemas.microsoft.com/SMI/2019/WindowsSettings">'
+        b"UTF-8</activeCodePage>"
+    )
+    displays = re.search(rb"(?s)<dpi1:dpiAware>.*</dpi2:dpiAwareness>", executable)
+    if not displays or len(displays[0]) < len(setting):
+        sys.exit("hedgerow: the manifest of java.exe has changed: adapt artifacts.py")
+    changed = bytearray(executable.replace(displays[0], setting.ljust(len(displays[0]))))
+    # The vendor's signature no longer fits. This is its entry in the data directory of PE32+.
+    entry = struct.unpack_from("<I", changed, 0x3C)[0] + 168
+    signature, _ = struct.unpack_from("<II", changed, entry)
+    struct.pack_into("<II", changed, entry, 0, 0)
+    return bytes(changed[: signature or None])
 
 
 def write_archive(output: Path, name: str, files: Files) -> Path:
@@ -94,7 +151,8 @@ def for_this_machine(files: Files) -> Files:
             for name in [each for each in kept if each.startswith("librocksdbjni")]:
                 kept.remove(name)
                 # the name that System.loadLibrary looks for
-                result[f"lib/native/{name.replace('.jnilib', '.dylib')}"] = (jar.read(name), True)
+                file = name.removeprefix("lib") if IS_WINDOWS else name.replace(".jnilib", ".dylib")
+                result[f"lib/native/{file}"] = (jar.read(name), True)
             if kept != names:
                 result[path] = (zipped((name, (jar.read(name), False)) for name in kept), False)
     return result
@@ -110,7 +168,7 @@ def trained_cache(staging: Path, installed: Files) -> Files:
     # a wheel of pure Python can be imported as it is
     client = next((staging / "wheels").glob("hedgerow_client-*.whl"))
     command = [sys.executable, "-B", str(ROOT / "dist/tools/train.py"), str(home)]
-    environment = os.environ | {"PYTHONPATH": str(client)}
+    environment = os.environ | {"PYTHONPATH": f"{client}{os.pathsep}{staging}"}
     subprocess.run(command, env=environment, stdout=sys.stderr, check=True)
     return read(home / "cache", "cache/")
 
@@ -153,6 +211,9 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
     }
     own = for_this_machine(own)
     own["__init__.py"] = ((ROOT / "dist/src/hedgerow_node.py").read_bytes(), False)
+    if IS_WINDOWS:
+        del own["bin/hedgerow"]
+        own["windows.py"] = ((ROOT / "dist/src/windows.py").read_bytes(), False)
     metadata = [
         "Summary: A graph database with branches: the node and the command",
         "License-Expression: Apache-2.0",
@@ -174,6 +235,8 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
     ]
     cache = trained_cache(folder.parent, own | runtime)
     write_wheel(folder, "hedgerow-cache", tag, cache, metadata)
+    if IS_WINDOWS:
+        return
     metadata = [
         "Summary: ONNX Runtime and tokenizers for the embedding models of Hedgerow",
         "License-Expression: Apache-2.0 AND MIT",
@@ -204,14 +267,16 @@ def write_sbom(file: Path, runtime: Files) -> None:
     file.write_text(json.dumps(sbom, indent=1) + "\n", "utf-8")
 
 
-def main(staging: Path, output: Path, is_slim: bool) -> None:
+def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim: bool) -> None:
     if MACHINE not in PLATFORMS:
         sys.exit(f"hedgerow: the native libraries are for {', '.join(PLATFORMS)}, not {MACHINE}")
     built = read(ROOT / "dist/target/hedgerow")
     # these class archives belong to the JVM that wrote them
     node = {path: file for path, file in built.items() if not path.endswith(".jsa")}
-    runtime = read(staging / "runtime", "runtime/")
+    runtime = java_runtime(staging, linked)
 
+    (staging / "wheels").mkdir()
+    shutil.copy(client, staging / "wheels")
     write_wheels(staging / "wheels", node, runtime)
     shutil.rmtree(output / "wheels", ignore_errors=True)
     wheels = (staging / "wheels").rename(output / "wheels")
@@ -220,16 +285,25 @@ def main(staging: Path, output: Path, is_slim: bool) -> None:
     if is_slim:
         node = {path: f for path, f in node.items() if not (ONNX.match(path) or EC2.match(path))}
     name = f"hedgerow-{VERSION}-{MACHINE}" + ("-slim" if is_slim else "")
-    archive = write_archive(output, name, node | runtime)
+    archives = [] if IS_WINDOWS else [write_archive(output, name, node | runtime)]
 
     (output / "SHA256SUMS").write_text(
         "".join(
-            f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.relative_to(output)}\n"
-            for file in [archive, sbom, *sorted(wheels.rglob("*.whl"))]
-        )
+            f"{hashlib.sha256(file.read_bytes()).hexdigest()}  "
+            f"{file.relative_to(output).as_posix()}\n"
+            for file in [*archives, sbom, *sorted(wheels.rglob("*.whl"))]
+        ),
+        newline="\n",
     )
     print(f"hedgerow: the wheels are in {wheels}", file=sys.stderr)
-    print(archive)
+    print(*archives)
 
 
-main(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3:] == ["--slim"])
+parser = argparse.ArgumentParser(description=__doc__)
+parser.add_argument("output", type=Path)
+parser.add_argument("client", type=Path, help="the wheel of clients/python")
+parser.add_argument("--runtime", type=Path, help="a Java runtime to take instead of linking one")
+parser.add_argument("--slim", action="store_true", help="an archive without the optional modules")
+given = parser.parse_args()
+with tempfile.TemporaryDirectory(prefix="package.", dir=given.output.absolute()) as folder:
+    main(Path(folder), given.output, given.client, given.runtime, given.slim)

@@ -9,9 +9,11 @@ import subprocess
 import sys
 import tempfile
 import time
+import zlib
 from pathlib import Path
 
 import hedgerow
+from hedgerow import _platform
 
 #: 2000-01-01, the time that the launcher gives to installed jars.
 JAR_TIME = 946_684_800
@@ -68,20 +70,21 @@ def main(home: Path, scratch: Path) -> None:
     # SIMD is. So this copy of the runtime, which is not shipped, loses the mark for that warning.
     image = home / "runtime/lib/modules"
     unmarked, marks = INCUBATING.subn(b"\\1\x01\\2", image.read_bytes())
-    if marks != 1:
+    if marks != (home / "runtime/release").read_text().count("jdk.incubator."):
         sys.exit(f"hedgerow: train.py expects one incubating module in this JDK, not {marks}")
     image.write_bytes(unmarked)
 
     data = scratch / "data"
-    command = [str(home / "bin/hedgerow"), "up", "--managed", "--data", str(data)]
-    command += ["--port", "0", "--bolt-port", "0"]
+    command = ["up", "--managed", "--data", str(data), "--port", "0", "--bolt-port", "0"]
+    os.environ["HEDGEROW_DISTRIBUTION"] = str(home)
 
     def start(options: str) -> subprocess.Popen[bytes]:
         options += " -XX:AOTConfiguration=recorded -XX:+UnlockDiagnosticVMOptions"
         # Adapters are machine code for this CPU, which another one may not be able to run.
         options += " -XX:-AOTAdapterCaching"
-        environment = {"PATH": os.environ["PATH"], "HEDGEROW_JAVA_OPTS": options}
-        return subprocess.Popen(command, cwd=scratch, env=environment)
+        environment = {name: os.environ[name] for name in {"PATH", "SYSTEMROOT"} & {*os.environ}}
+        environment["HEDGEROW_JAVA_OPTS"] = options
+        return _platform.start(command, environment, sys.stderr.buffer)
 
     # Later nodes compile at once what the training has compiled. With C2, they would start slowly.
     node = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
@@ -100,9 +103,16 @@ def main(home: Path, scratch: Path) -> None:
 
     (home / "cache").mkdir(exist_ok=True)
     (scratch / "node.aot").rename(home / "cache/node.aot")
-    sums = subprocess.check_output(["cksum", *jars, "cache/node.aot"], cwd=home)
-    (home / "cache/node.aot.sum").write_bytes(subprocess.check_output("cksum", input=sums))
+    checksum = 0
+    for file in [*jars, "cache/node.aot"]:
+        checksum = zlib.crc32((home / file).read_bytes(), checksum)
+    (home / "cache/node.aot.sum").write_text(str(checksum))
 
 
 with tempfile.TemporaryDirectory(dir=Path(sys.argv[1]).parent) as folder:
-    main(Path(sys.argv[1]), Path(folder))
+    # HEDGEROW_JAVA_OPTS takes no path with a space, so its files are relative.
+    os.chdir(folder)
+    try:
+        main(Path(sys.argv[1]), Path(folder))
+    finally:
+        os.chdir("..")

@@ -455,3 +455,14 @@ def test_directory_remembers_a_model_that_works(tmp_path: Path) -> None:
 def test_module_can_be_the_first_import(module: str) -> None:
     code = f"import hedgerow.{module}; hedgerow.Graph"
     subprocess.run([sys.executable, "-c", code], check=True)
+
+
+def test_restored_directory_can_be_opened(tmp_path: Path) -> None:
+    backup = [str(DISTRIBUTION / "bin/hedgerow"), "backup"]
+    with hedgerow.open(tmp_path / "data") as db:
+        db.create_graph("shop")
+        subprocess.run([*backup, "create", tmp_path / "copy", "--open", db.directory], check=True)
+    subprocess.run([*backup, "restore", tmp_path / "copy", "--data", tmp_path / "new"], check=True)
+
+    with hedgerow.open(tmp_path / "new") as db:
+        assert [graph.name for graph in db.graphs()] == ["shop"]

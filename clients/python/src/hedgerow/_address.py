@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from . import _platform
 from ._login import current_token, login_file, read
 from .errors import AccessError, InvalidRequestError, UnavailableError
 
@@ -77,7 +78,7 @@ def _find(
 ) -> Address:
     token = (token or environment.get("HEDGEROW_TOKEN", "")).strip() or None
     named = url or environment.get("HEDGEROW_URL", "").strip()
-    home = Path(environment.get("HOME", "."))
+    home = _platform.home(environment)
     running = _running(home, Path(data) if data is not None else None)
     if named:
         urls = _urls(named)
@@ -142,7 +143,7 @@ def _read(files: Sequence[Path]) -> list[_RunningNode]:
     for file in files:
         try:
             node = json.loads(file.read_text("utf-8"))
-            if _is_alive(int(node["pid"])):
+            if _platform.is_alive(int(node["pid"])):
                 certificate = node.get("certificate")
                 nodes.append(
                     _RunningNode(
@@ -155,16 +156,6 @@ def _read(files: Sequence[Path]) -> list[_RunningNode]:
         except (OSError, ValueError, KeyError):
             continue
     return nodes
-
-
-def _is_alive(pid: int) -> bool:
-    try:
-        os.kill(pid, 0)
-    except ProcessLookupError:
-        return False
-    except PermissionError:
-        return True
-    return True
 
 
 def _token(data: Path) -> str | None:

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any, cast
 from urllib.parse import urlencode
 
+from . import _platform
 from ._display import plain
 from .errors import AccessError, HedgerowError, UnavailableError
 
@@ -24,13 +25,13 @@ _renewal = threading.Lock()
 
 
 def login_file(environment: Mapping[str, str] = os.environ) -> Path:
-    return Path(environment.get("HOME", "."), ".hedgerow", "login.json")
+    return _platform.home(environment) / ".hedgerow" / "login.json"
 
 
 def read(file: Path) -> dict[str, Any]:
     """Empty if nobody has signed in."""
     try:
-        return dict(json.loads(file.read_text()))
+        return dict(json.loads(file.read_bytes()))
     except FileNotFoundError:
         return {}
 

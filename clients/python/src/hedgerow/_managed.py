@@ -16,11 +16,12 @@ from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
-from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import hedgerow
+
+from . import _platform
 
 if TYPE_CHECKING:
     from ._address import Address
@@ -33,8 +34,8 @@ _START_MAX = 600.0
 _LOCKED_MAX = 60.0
 _ANSWER_MAX = 10.0
 _RESTARTS_A_MINUTE = 3
-#: Of a database, and of one whose first start has not got that far.
-_MARKS = ("store/FORMAT", "logs/node.out")
+#: Of a database, of a restored one, and of one whose first start has not got that far.
+_MARKS = ("store/FORMAT", "restored", "logs/node.out")
 #: What a new directory can contain.
 _HARMLESS = {"logs", "lost+found", ".gitkeep", ".gitignore", ".DS_Store"}
 _OUTPUT_MAX = 1 << 20
@@ -47,7 +48,9 @@ class _Hold:
 
     def __init__(self, directory: Path) -> None:
         """Raises OSError, ValueError or KeyError unless such a node listens."""
-        port = json.loads((directory / "node.json").read_bytes())["holds"]
+        self._announcement = directory / "node.json"
+        announced = json.loads(self._announcement.read_bytes())
+        port, self._pid = announced["holds"], announced.get("pid", 0)
         from ._address import Address
 
         self.token = (directory / "token").read_text("utf-8").strip()
@@ -95,6 +98,8 @@ class _Hold:
             self.socket.shutdown(socket.SHUT_WR)
             self.socket.settimeout(_LOCKED_MAX)
             self.socket.recv(1)
+        if not os.path.exists(self._announcement):
+            _platform.await_files_closed(self._pid)
 
 
 class ManagedNode:
@@ -218,45 +223,29 @@ class ManagedNode:
         return hold
 
     def _join_or_start(self) -> _Hold:
-        import fcntl  # the client must load on Windows
-
         begun = time.monotonic()
         started: subprocess.Popen[bytes] | None = None
         # Of several processes only one starts a JVM. The node's own lock is what protects the data.
-        turn = os.open(self.directory, os.O_RDONLY)
-        try:
+        with _platform.turn(self.directory) as take_turn:
             while time.monotonic() < begun + _START_MAX:
                 with suppress(OSError, ValueError, KeyError, TypeError):
                     return _Hold(self.directory)
                 if started is None or started.returncode is not None:
-                    if self._is_locked():
+                    if _platform.is_locked(self.directory / "lock"):
                         self._require_managed(has_waited=time.monotonic() > begun + _LOCKED_MAX)
-                    elif started and started.returncode:
+                    elif started and started.returncode and not self._was_locked_out(begun):
                         raise self._ended("did not start")
-                    else:
-                        with suppress(BlockingIOError):
-                            fcntl.flock(turn, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                            started = self._start()
-                            # The client loads while the JVM starts.
-                            import_module("._api", __package__)
-                            _version()
+                    elif take_turn():
+                        started = self._start()
+                        # The client loads while the JVM starts.
+                        import_module("._api", __package__)
+                        _version()
                 time.sleep(_POLL)
             raise self._ended(f"did not start within {_START_MAX:g} s")
-        finally:
-            fcntl.flock(turn, fcntl.LOCK_UN)
-            os.close(turn)
 
-    def _is_locked(self) -> bool:
-        """Whether a process has the directory. A pid would prove nothing: they are reused."""
-        try:
-            with (self.directory / "lock").open("r+b") as file:
-                try:
-                    os.lockf(file.fileno(), os.F_TEST, 0)
-                except OSError:
-                    return True
-        except FileNotFoundError:
-            pass
-        return False
+    def _was_locked_out(self, begun: float) -> bool:
+        """Whether a start has met a lock that is gone now, such as that of a probe on Windows."""
+        return "is in use by" in self._printed() and time.monotonic() < begun + _LOCKED_MAX
 
     def _require_managed(self, has_waited: bool) -> None:
         is_server = False
@@ -270,14 +259,12 @@ class ManagedNode:
             )
 
     def _start(self) -> subprocess.Popen[bytes]:
-        command = [_launcher(), "up", "--managed", "--data", str(self.directory)]
+        command = ["up", "--managed", "--data", str(self.directory)]
         # With 0, the node takes its former ports if they are free.
         command += ["--port", "0", "--bolt-port", "0"]
         environment = {
             name: value for name, value in os.environ.items() if not name.startswith("HEDGEROW_")
         }
-        # the launcher needs bash and coreutils
-        environment["PATH"] = os.pathsep.join(filter(None, [environment.get("PATH"), os.defpath]))
         environment["HEDGEROW_MANAGED"] = json.dumps(self._settings)
         environment["HEDGEROW_HEAP"] = self._settings.get("heap", "")
         self._output.parent.mkdir(mode=0o700, exist_ok=True)
@@ -285,15 +272,7 @@ class ManagedNode:
             if output.tell() > _OUTPUT_MAX:
                 output.truncate(0)
             self._read_from = self._output.stat().st_size
-            # in its own session, so that Ctrl-C in a notebook does not reach it
-            process = subprocess.Popen(
-                command,
-                env=environment,
-                stdin=subprocess.DEVNULL,
-                stdout=output,
-                stderr=output,
-                start_new_session=True,
-            )
+            process = _platform.start(command, environment, output)
         threading.Thread(target=process.wait, name="hedgerow-node", daemon=True).start()
         return process
 
@@ -345,21 +324,6 @@ def _token(directory: Path) -> str:
     with suppress(FileNotFoundError):
         return (directory / "token").read_text("utf-8").strip()
     return ""
-
-
-def _launcher() -> str:
-    distribution = os.environ.get("HEDGEROW_DISTRIBUTION")
-    if not distribution and (wheel := find_spec("hedgerow_node")) and wheel.origin:
-        distribution = os.path.dirname(wheel.origin)
-    found = shutil.which("hedgerow", path=distribution and os.path.join(distribution, "bin"))
-    if not found:
-        raise hedgerow.UnavailableError(
-            "The command 'hedgerow', which runs the node, was not found",
-            code="unavailable",
-            fix="in a clone of Hedgerow, run './hedgerow package' and"
-            " 'pip install dist/target/wheels/*.whl'",
-        )
-    return found
 
 
 def _shown(name: str, value: str | None) -> str:

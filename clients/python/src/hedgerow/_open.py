@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shutil
-import sys
 import tempfile
 from collections.abc import Sequence
 from pathlib import Path
@@ -36,10 +35,6 @@ def open(
         NodeError: The node did not start. The message has its reason.
     """
     texts = {name.replace("_", "-"): _text(name, value) for name, value in settings.items()}
-    if sys.platform == "win32":
-        raise hedgerow.InvalidRequestError(
-            "A node cannot run on Windows", code="invalid_request", fix="use WSL 2, or connect()"
-        )
     if fixed := sorted(texts.keys() & {"bind", "config", "data"}):
         raise hedgerow.InvalidRequestError(
             f"open() sets {', '.join(fixed)} itself",

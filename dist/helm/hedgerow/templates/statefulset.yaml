@@ -82,13 +82,16 @@ spec:
           resources: {{ toJson .Values.resources }}
           securityContext:
             allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
+            - {name: tmp, mountPath: /tmp}
             - {name: data, mountPath: /var/lib/hedgerow}
             - {name: secret, mountPath: /etc/hedgerow, readOnly: true}
       volumes:
         - name: secret
           secret: {secretName: {{ include "hedgerow.secret" . }}, defaultMode: 288} # 0440
+        - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:

@@ -1,7 +1,6 @@
 package dev.hedgerow.kernel;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
@@ -40,7 +38,7 @@ public final class DurableFiles {
                     StandardOpenOption.TRUNCATE_EXISTING,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DSYNC);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            Platform.rename(temporary, file);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "file %s could not be written".formatted(file));
         }
@@ -95,8 +93,8 @@ public final class DurableFiles {
     }
 
     private static void sync(Path folder) {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            Platform.sync(folder);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "directory %s could not be synced".formatted(folder));
         }

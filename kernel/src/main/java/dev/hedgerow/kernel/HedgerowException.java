@@ -61,7 +61,7 @@ public final class HedgerowException extends RuntimeException {
     /** DISK_FULL or INPUT_OUTPUT, with the reason of the operating system after the sentence. */
     public static HedgerowException ofFile(IOException cause, String sentence) {
         String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-        boolean full = reason.contains("No space left") || reason.contains("quota exceeded");
+        boolean full = Platform.isDiskFull(reason);
         return causedBy(
                 cause,
                 full ? Failure.DISK_FULL : Failure.INPUT_OUTPUT,

@@ -7,23 +7,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Folders that only their owner can enter. They hold data and secrets, which other users of the
  * machine must not read.
- *
- * <p>On a file system without POSIX permissions nothing is changed.
  */
 public final class PrivateFolders {
-    private static final Set<PosixFilePermission> FOLDER =
-            PosixFilePermissions.fromString("rwx------");
-    private static final Set<PosixFilePermission> FILE =
-            PosixFilePermissions.fromString("rw-------");
 
     /** The files that Git's users and macOS put into folders that are otherwise empty. */
     public static final Set<String> PLACEHOLDERS = Set.of(".gitkeep", ".gitignore", ".DS_Store");
@@ -31,54 +22,35 @@ public final class PrivateFolders {
     private PrivateFolders() {}
 
     /**
-     * Creates the folder with mode 0700, or changes an existing folder and everything in it to 0700
-     * and 0600.
+     * Creates the folder, or closes an existing one and everything in it to other users.
      *
      * @return whether other users could enter it before
      */
     public static boolean make(Path folder) {
         try {
             if (!Files.isDirectory(folder)) {
-                create(folder);
+                Platform.createPrivateFolder(folder);
                 return false;
             }
-            if (!isEntered(folder)) {
-                return false;
+            boolean wasExposed = Platform.isExposed(folder);
+            if (!Platform.isRestricted(folder)) {
+                Files.walkFileTree(folder, new PermissionVisitor());
             }
-            Files.walkFileTree(folder, new PermissionVisitor());
-            return true;
+            return wasExposed;
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e, "directory %s could not be made private".formatted(folder));
         }
     }
 
-    private static void create(Path folder) throws IOException {
-        if (hasPermissions(folder.getFileSystem().supportedFileAttributeViews())) {
-            // new parent folders become private too: they contain nothing else
-            Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(FOLDER));
-        } else {
-            Files.createDirectories(folder);
-        }
-    }
-
-    private static boolean hasPermissions(Set<String> views) {
-        return views.contains("posix");
-    }
-
     /** Whether other users may list or enter the folder. */
     public static boolean isOpen(Path folder) {
         try {
-            return isEntered(folder);
+            return Platform.isExposed(folder);
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e, "permissions of %s could not be read".formatted(folder));
         }
-    }
-
-    private static boolean isEntered(Path folder) throws IOException {
-        var view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
-        return view != null && !FOLDER.containsAll(view.readAttributes().permissions());
     }
 
     /** Whether the folder is empty or does not exist. */
@@ -108,7 +80,7 @@ public final class PrivateFolders {
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
                 throws IOException {
-            Files.setPosixFilePermissions(folder, FOLDER);
+            Platform.restrict(folder);
             return FileVisitResult.CONTINUE;
         }
 
@@ -116,7 +88,7 @@ public final class PrivateFolders {
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
                 throws IOException {
             if (attributes.isRegularFile()) {
-                Files.setPosixFilePermissions(file, FILE);
+                Platform.restrict(file);
             }
             return FileVisitResult.CONTINUE;
         }

@@ -2,7 +2,7 @@ package dev.hedgerow.kernel;
 
 import java.util.Optional;
 
-/** Formats printed commands for a POSIX shell. */
+/** Formats printed commands for a POSIX shell, or on Windows for PowerShell. */
 public final class ShellWords {
     private ShellWords() {}
 
@@ -18,10 +18,17 @@ public final class ShellWords {
                 + directory.map(path -> " --open " + quoted(path)).orElse("");
     }
 
-    /**
-     * Returns the word unchanged if no shell would interpret it, and otherwise in single quotes.
-     */
+    /** Returns the word unchanged if no shell would interpret it, and otherwise in quotes. */
     public static String quoted(String word) {
-        return word.matches("\\w[\\w./=-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
+        if (word.matches("\\w[\\w./=-]*")) {
+            return word;
+        }
+        if (!Platform.IS_WINDOWS) {
+            return "'" + word.replace("'", "'\\''") + "'";
+        }
+        // Only double quotes also work in cmd.exe, but PowerShell expands some characters in them.
+        return word.matches("[^\"“”„$`%]*[^\"“”„$`%\\\\]")
+                ? '"' + word + '"'
+                : "'" + word.replaceAll("['‘’‚‛]", "$0$0") + "'";
     }
 }

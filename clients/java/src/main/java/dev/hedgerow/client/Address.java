@@ -2,6 +2,7 @@ package dev.hedgerow.client;
 
 import dev.hedgerow.client.http.RunningNode;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
                 addressOptions.token().or(() -> set(environment, "HEDGEROW_TOKEN"));
         Optional<List<URI>> named =
                 addressOptions.url().or(() -> set(environment, "HEDGEROW_URL")).map(Address::urls);
-        Path home = Path.of(environment.getOrDefault("HOME", "."));
+        Path home = Path.of(Platform.home(environment).orElse("."));
         List<RunningNode> running = RunningNode.all(home, addressOptions.data());
         var trust =
                 new TrustedCertificates(

@@ -6,6 +6,7 @@ import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -36,9 +37,6 @@ public final class ManagedNode implements AutoCloseable {
 
     /** A start unpacks the library of the store. */
     private static final int FREE_MIN = 32 << 20;
-
-    /** Job control gives the node its own process group, which signals to ours do not reach. */
-    private static final String DETACHED = "set -m; \"$@\" & wait $!";
 
     private final Path launcher;
     private final Path directory;
@@ -183,6 +181,7 @@ public final class ManagedNode implements AutoCloseable {
         boolean isOurs =
                 isNew(directory)
                         || Files.isRegularFile(directory.resolve("store/FORMAT"))
+                        || Files.isRegularFile(directory.resolve("restored"))
                         || Files.isRegularFile(output);
         if (!isOurs) {
             throw ClientException.local(
@@ -225,8 +224,7 @@ public final class ManagedNode implements AutoCloseable {
     }
 
     private Process start(Map<String, String> settings) throws IOException {
-        var command = new ArrayList<>(List.of("bash", "-c", DETACHED, "hedgerow"));
-        command.addAll(List.of(launcher.toString(), "up", "--managed"));
+        var command = new ArrayList<>(List.of(launcher.toString(), "up", "--managed"));
         command.addAll(List.of("--data", directory.toString()));
         // With 0, the node takes its former ports if they are free.
         command.addAll(List.of("--port", "0", "--bolt-port", "0"));
@@ -235,8 +233,7 @@ public final class ManagedNode implements AutoCloseable {
         }
         outputFrom = output.toFile().length();
         ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .redirectInput(Path.of("/dev/null").toFile())
+                Platform.detached(command)
                         .redirectErrorStream(true)
                         .redirectOutput(Redirect.appendTo(output.toFile()));
         builder.environment().keySet().removeIf(name -> name.startsWith("HEDGEROW_"));

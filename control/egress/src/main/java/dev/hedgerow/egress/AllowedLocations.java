@@ -3,11 +3,13 @@ package dev.hedgerow.egress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.Platform;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -62,7 +64,7 @@ public final class AllowedLocations {
     public Location open(String address) {
         if (address.length() > ADDRESS_MAX
                 || address.indexOf(0) >= 0
-                || !(isS3(address) || address.startsWith("/"))) {
+                || !(isS3(address) || Platform.isAbsolute(address))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "A location is an absolute path or s3://BUCKET/PREFIX, of at most %d characters"
@@ -82,6 +84,9 @@ public final class AllowedLocations {
      * The path without symbolic links, if that is in an allowed directory now. It need not exist.
      */
     public Optional<Path> real(Path path) {
+        if (!hasAllowedRoot(path)) {
+            return Optional.empty();
+        }
         Path real = LocalPaths.real(path.toAbsolutePath().normalize());
         return folders.stream()
                         .anyMatch(folder ->
@@ -91,6 +96,18 @@ public final class AllowedLocations {
                 : Optional.empty();
     }
 
+    /**
+     * Whether a caller's path may be looked up at all. For a UNC path, Windows would connect to its
+     * host, and offer the node's credentials.
+     */
+    public boolean hasAllowedRoot(Path path) {
+        Path root = path.toAbsolutePath().getRoot();
+        return folders.stream()
+                .anyMatch(folder ->
+                        Objects.equals(root, folder.getRoot())
+                                || Objects.equals(root, LocalPaths.real(folder).getRoot()));
+    }
+
     Path require(Path path) {
         return real(path).orElseThrow(() -> refusal(path));
     }
@@ -98,7 +115,8 @@ public final class AllowedLocations {
     /** An allowed directory is never created: it would hide that a disk is not mounted. */
     private HedgerowException refusal(Path path) {
         for (Path folder : folders) {
-            if (!Files.isDirectory(folder)
+            if (hasAllowedRoot(path)
+                    && !Files.isDirectory(folder)
                     && LocalPaths.real(path).startsWith(LocalPaths.real(folder.normalize()))) {
                 return HedgerowException.of(
                         Failure.INVALID_CONFIGURATION,

@@ -2,15 +2,14 @@ package dev.hedgerow.egress;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
@@ -65,7 +64,7 @@ record FolderLocation(Path folder, AllowedLocations allowed) implements Location
             var file = Files.readAttributes(path, BasicFileAttributes.class);
             return Optional.of(
                     new Location.File(
-                            root.relativize(path).toString(),
+                            Platform.withSlashes(root.relativize(path)),
                             file.size(),
                             file.lastModifiedTime() + " " + file.size()));
         } catch (NoSuchFileException _) {
@@ -101,24 +100,18 @@ record FolderLocation(Path folder, AllowedLocations allowed) implements Location
             try {
                 Files.deleteIfExists(partial);
                 Files.write(partial, content, StandardOpenOption.CREATE_NEW);
-                sync(partial);
-                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                Platform.sync(partial);
+                Platform.rename(partial, file);
             } finally {
                 Files.deleteIfExists(partial);
             }
             for (Path each = parent;
                     each != null && allowed.real(each).isPresent();
                     each = each.getParent()) {
-                sync(each);
+                Platform.sync(each);
             }
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot write %s/%s".formatted(this, name));
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.kernel.VolumeId;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -310,10 +310,8 @@ final class LocalProvider implements Provider {
             DurableFiles.delete(partial);
             DurableFiles.make(partial);
             backup.accept(partial);
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-            try (var parent = FileChannel.open(snapshotFolder(id))) {
-                parent.force(true);
-            }
+            Platform.rename(partial, target);
+            Platform.sync(snapshotFolder(id));
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e, "The snapshot %s cannot be written".formatted(target));

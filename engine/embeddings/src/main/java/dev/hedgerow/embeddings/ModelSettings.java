@@ -1,5 +1,6 @@
 package dev.hedgerow.embeddings;
 
+import dev.hedgerow.kernel.Platform;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -141,7 +142,7 @@ public record ModelSettings(Source source, String location, Map<String, String> 
             var _ = baseUrl(location);
             return Source.ENDPOINT;
         }
-        if (location.startsWith("/") || location.startsWith(".")) {
+        if (Platform.isAbsolute(location) || location.startsWith(".")) {
             require(Files.isDirectory(Path.of(location)), location + " is not a directory");
             return Source.DIRECTORY;
         }

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,7 +24,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -100,7 +100,7 @@ final class ModelHub {
             // the weights of a network above 2 GiB
             fetch(client, network + "_data", partial, false);
             if (!Files.isDirectory(target)) {
-                Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+                Platform.rename(partial, target);
             }
             return target;
         } finally {

@@ -4,6 +4,7 @@ import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -72,7 +73,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
     public record Written(String backup, long bytes, long uploadedBytes) {}
 
     public static BackupSeries ofCell(Egress.Archive archive, String cell) {
-        return new BackupSeries(archive, "cells/" + cell);
+        return new BackupSeries(archive, "cells/" + escaped(cell));
     }
 
     public static BackupSeries ofGraph(Egress.Archive archive, String tenant, String name) {
@@ -80,9 +81,18 @@ record BackupSeries(Egress.Archive archive, String directory) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "'%.100s' is not the name of a graph".formatted(name));
         }
-        return new BackupSeries(
-                archive,
-                "graphs/%s/%s".formatted(tenant.replace('/', '~'), name.replace('/', '~')));
+        return new BackupSeries(archive, "graphs/%s/%s".formatted(escaped(tenant), escaped(name)));
+    }
+
+    /**
+     * A directory of its own on every file system. As in the module cache of Go, {@code !s} stands
+     * for {@code S}. A name that Windows reserves or trims is put in parentheses.
+     */
+    private static String escaped(String name) {
+        String lower = name.replace('/', '~').replaceAll("[A-Z]", "!$0").toLowerCase(Locale.ROOT);
+        return lower.endsWith(".") || !Platform.fileName(lower).equals(lower)
+                ? "(" + lower + ")"
+                : lower;
     }
 
     private ArchiveFiles manifests() {
@@ -137,12 +147,16 @@ record BackupSeries(Egress.Archive archive, String directory) {
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
                                 "The archive has no backup %.100s/%.100s; 'hedgerow backup list' shows those that exist%s"
-                                        .formatted(
-                                                directory,
-                                                backup.orElse("…"),
-                                                directory.startsWith("graphs/")
-                                                        ? ". A backup of the cell is restored whole, with 'hedgerow backup fetch'"
-                                                        : "")));
+                                        .formatted(directory, backup.orElse("…"), hint())));
+    }
+
+    private String hint() {
+        return (directory.startsWith("graphs/")
+                        ? ". A backup of the cell is restored whole, with 'hedgerow backup fetch'"
+                        : "")
+                + (directory.matches(".*[!(].*")
+                        ? ". A backup under the unescaped name needs the build before 0.1.0 that wrote it"
+                        : "");
     }
 
     Manifest manifest(String backup) {

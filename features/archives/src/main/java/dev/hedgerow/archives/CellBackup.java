@@ -7,6 +7,7 @@ import dev.hedgerow.egress.Egress;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Schedule;
@@ -188,7 +189,8 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
             var next = new HashMap<String, List<String>>();
             for (Path file : tree(folder).stream().filter(Files::isRegularFile).toList()) {
                 Optional<String> sum = Optional.ofNullable(sums.get(file));
-                List<String> chunks = add(writer, folder.relativize(file).toString(), file, sum);
+                List<String> chunks =
+                        add(writer, Platform.withSlashes(folder.relativize(file)), file, sum);
                 sum.ifPresent(each -> next.put(each, chunks));
             }
             remembered = next;

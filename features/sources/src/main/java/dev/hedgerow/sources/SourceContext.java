@@ -18,6 +18,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.sources.SourceStore.Fault;
 import dev.hedgerow.store.Reader;
@@ -103,7 +104,7 @@ final class SourceContext {
     }
 
     public static boolean isFiles(String address) {
-        return address.startsWith("/") || AllowedLocations.isS3(address);
+        return Platform.isAbsolute(address) || AllowedLocations.isS3(address);
     }
 
     public static boolean isTable(String address) {

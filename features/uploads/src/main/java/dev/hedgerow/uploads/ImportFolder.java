@@ -11,11 +11,13 @@ import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -86,7 +88,10 @@ final class ImportFolder implements AutoCloseable {
         this.claim = DiskClaim.of(account, path);
         this.path = path;
         this.directories =
-                Pattern.compile(Pattern.quote(path.toString()) + "/(?:files|paths/([^/]+))/");
+                Pattern.compile(
+                        Pattern.quote(path.toString())
+                                + "/(?:files|paths/([^/]+))/"
+                                        .replace("/", Pattern.quote(File.separator)));
         this.isValid = isValid;
         this.clock = clock;
         this.usedAt = clock.nanos();
@@ -229,15 +234,18 @@ final class ImportFolder implements AutoCloseable {
     private Path stored(String name) {
         String origin = origins.get(name);
         return origin == null
-                ? path.resolve("files").resolve(name)
-                : path.resolve("paths").resolve(name).resolve(lastPart(origin));
+                ? path.resolve("files").resolve(Platform.fileName(name))
+                : path.resolve("paths")
+                        .resolve(Platform.fileName(name))
+                        .resolve(Platform.fileName(lastPart(origin)));
     }
 
     /** The name under which one of the {@link #paths} was sent. */
     String nameOf(Path file) {
-        return file.startsWith(path.resolve("paths"))
-                ? file.getName(path.getNameCount() + 1).toString()
-                : String.valueOf(file.getFileName());
+        return files.keySet().stream()
+                .filter(name -> stored(name).equals(file))
+                .findFirst()
+                .orElseGet(() -> String.valueOf(file.getFileName()));
     }
 
     /** Fails unless this many files and archives have arrived. */
@@ -257,12 +265,14 @@ final class ImportFolder implements AutoCloseable {
 
     /** Where case is ignored, as on macOS, the second file would replace the first. */
     private static void requireDistinctCase(String name, Stream<String> others) {
-        others.filter(other -> other.equalsIgnoreCase(name) && !other.equals(name))
+        others.filter(other ->
+                        Platform.fileName(other).equalsIgnoreCase(Platform.fileName(name))
+                                && !other.equals(name))
                 .findFirst()
                 .ifPresent(other -> {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,
-                            "The names of the files %s and %s differ only by case: rename one"
+                            "The names of the files %s and %s differ only by case, or by what Windows reserves: rename one"
                                     .formatted(other, name));
                 });
     }

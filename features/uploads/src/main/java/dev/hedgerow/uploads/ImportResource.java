@@ -39,6 +39,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.reviews.ReviewResource;
@@ -192,9 +193,7 @@ final class ImportResource {
             Path file, ImportChoices body, ImportFolder folder) {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         String name = folder.nameOf(file);
-        return dialect(
-                        Optional.ofNullable(choices.get(name))
-                                .or(() -> folder.archiveOf(name).map(choices::get)))
+        return dialect(choiceFor(name, choices).or(() -> folder.archiveOf(name).map(choices::get)))
                 .separator();
     }
 
@@ -406,12 +405,18 @@ final class ImportResource {
             Path path, ImportFolder folder, ImportChoices body, InputFile.Progress progress) {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         String name = folder.nameOf(path);
-        InputFile file = input(path, Optional.ofNullable(choices.get(name)), body, progress);
+        InputFile file = input(path, choiceFor(name, choices), body, progress);
         return folder.archiveOf(name)
                 .map(choices::get)
                 .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
                 .map(shared -> file.withShared(dialect(Optional.of(shared))))
                 .orElse(file);
+    }
+
+    /** A proposal shows a file under the name that it has on the disk, so that one is valid too. */
+    private static Optional<FileChoice> choiceFor(String name, Map<String, FileChoice> choices) {
+        return Optional.ofNullable(
+                choices.get(choices.containsKey(name) ? name : Platform.fileName(name)));
     }
 
     private static void checkArchive(String name, FileChoice choice) {

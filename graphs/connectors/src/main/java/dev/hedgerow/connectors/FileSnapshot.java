@@ -12,6 +12,7 @@ import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EdgeType;
 import java.io.IOException;
@@ -116,7 +117,7 @@ public final class FileSnapshot implements AutoCloseable {
                             : file.name().substring(0, slash) + "-" + inputs.size() + rows.group(1);
             Path copy =
                     Files.createDirectories(folder.resolve("in" + inputs.size()))
-                            .resolve(name.replace(':', '_'));
+                            .resolve(Platform.fileName(name.replace(':', '_')));
             progress.accept(0);
             try (InputStream bytes = location.read(file.name());
                     OutputStream target = DiskClaim.create(copy)) {

@@ -3,6 +3,7 @@ package dev.hedgerow.exports;
 import dev.hedgerow.files.ColumnSink;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.EdgeType;
@@ -109,7 +110,7 @@ public final class ExportWriter {
         String name = type.name().replaceAll("\\W", "_").replaceFirst("^_", "T_");
         String base =
                 (type instanceof EdgeType ? "edges/" : "nodes/")
-                        + name.substring(0, Math.min(FOLDER_MAX, name.length()));
+                        + Platform.fileName(name.substring(0, Math.min(FOLDER_MAX, name.length())));
         String folder = base;
         for (int i = 2; !folders.add(folder.toLowerCase(Locale.ROOT)); i++) {
             folder = base + "-" + i;

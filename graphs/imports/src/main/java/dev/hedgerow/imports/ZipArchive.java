@@ -3,6 +3,7 @@ package dev.hedgerow.imports;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public final class ZipArchive {
                 if (name.isEmpty() || isLeftOut(path)) {
                     copy(zip, OutputStream.nullOutputStream());
                 } else {
-                    files.add(write(zip, folder.resolve(name), files));
+                    files.add(write(zip, folder.resolve(Platform.fileName(name)), files));
                 }
             }
         }

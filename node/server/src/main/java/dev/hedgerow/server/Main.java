@@ -9,6 +9,7 @@ import dev.hedgerow.http.Limits;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.node.ConfigurationReader;
@@ -288,7 +289,7 @@ public final class Main {
 
     /** Returns the home directory from the environment, as commands find it. */
     private static Path home() {
-        return Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home", ".")));
+        return Path.of(Platform.home(System.getenv()).orElse(System.getProperty("user.home", ".")));
     }
 
     private static Set<String> hosts(NodeConfiguration configuration) {

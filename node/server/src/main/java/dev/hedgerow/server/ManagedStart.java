@@ -58,8 +58,7 @@ record ManagedStart(Map<String, String> settings) {
                 flags.add("--%s=%s".formatted(key, value));
             }
         });
-        flags.add("--config=/dev/null");
-        NodeConfiguration read = ConfigurationReader.read(flags, Map.of());
+        NodeConfiguration read = ConfigurationReader.ofFlags(flags);
         if (!read.isLoopback()
                 || read.listening().tls().isPresent()
                 || read.cell().isOnVolume()

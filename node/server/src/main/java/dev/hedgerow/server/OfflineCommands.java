@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.server.node.ClusterStart;
 import dev.hedgerow.server.node.ConfigurationPage;
@@ -69,6 +70,7 @@ Otherwise the node writes a new administrator's token at its first start. %s\
 
     /** {@code cluster init} or {@code cluster recover}. */
     static String cluster(List<String> words) {
+        Platform.requireClusters("This command");
         List<String> rest = words.subList(Math.min(1, words.size()), words.size());
         return words.indexOf("recover") == 0 ? recover(rest) : foundCluster(rest);
     }

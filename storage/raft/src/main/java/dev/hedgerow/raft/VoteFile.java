@@ -1,14 +1,13 @@
 package dev.hedgerow.raft;
 
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
 import java.util.Properties;
@@ -83,9 +82,7 @@ final class VoteFile {
                 StandardOpenOption.TRUNCATE_EXISTING,
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DSYNC);
-        Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
-        try (var folder = FileChannel.open(target.resolveSibling("."), StandardOpenOption.READ)) {
-            folder.force(true);
-        }
+        Platform.rename(fresh, target);
+        Platform.sync(target.resolveSibling("."));
     }
 }

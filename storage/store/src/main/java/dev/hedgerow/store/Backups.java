@@ -5,6 +5,7 @@ import dev.hedgerow.disk.Durability;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.store.Backups.Backup.StoredFile;
 import dev.hedgerow.store.backup.BackupManifest;
 import dev.hedgerow.store.backup.Sha256;
@@ -61,7 +62,7 @@ public final class Backups {
         try (var all = Files.list(files)) {
             var stored = new ArrayList<StoredFile>();
             for (Path file : all.sorted().toList()) {
-                sync(file);
+                Platform.sync(file);
                 StoredFile known = tables.get(file.getFileName().toString());
                 stored.add(
                         known != null && known.size() == Files.size(file) ? known : stored(file));
@@ -70,7 +71,7 @@ public final class Backups {
             stored.stream()
                     .filter(file -> file.name().endsWith(".sst"))
                     .forEach(file -> tables.put(file.name(), file));
-            StoreFolder.sync(files);
+            Platform.sync(files);
             var backup = new Backup(format, commitTimestamp, stored);
             BackupManifest.write(folder, backup);
             return backup;
@@ -83,12 +84,6 @@ public final class Backups {
     /** The subdirectory of a backup with the files of the storage. */
     public static Path files(Path folder) {
         return folder.resolve(FILES);
-    }
-
-    private static void sync(Path file) throws IOException {
-        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
     }
 
     private static StoredFile stored(Path file) throws IOException {

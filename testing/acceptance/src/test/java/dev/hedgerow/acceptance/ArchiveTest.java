@@ -30,8 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(300)
 final class ArchiveTest {
     /** All that the launcher may need of the machine. */
-    private static final List<String> PROGRAMS =
-            List.of("bash", "cksum", "dirname", "readlink", "rm", "stat");
+    private static final List<String> PROGRAMS = List.of("bash", "dirname", "readlink");
 
     /** The slim artifacts, with the virtual environment of their smoke test. */
     @TempDir private static Path installed;

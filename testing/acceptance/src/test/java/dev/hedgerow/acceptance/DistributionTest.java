@@ -42,6 +42,7 @@ class DistributionTest {
             assertThat(content.stream().map(Object::toString).filter(name -> !name.contains("/")))
                     .containsExactlyInAnyOrder(
                             "librocksdbjni-linux64.so",
+                            "librocksdbjni-win64.dll",
                             "librocksdbjni-linux-aarch64.so",
                             "librocksdbjni-osx-arm64.jnilib");
         }
@@ -70,7 +71,8 @@ class DistributionTest {
                 Files.createDirectory(home.resolve("bin")).resolve("hedgerow"),
                 StandardCopyOption.COPY_ATTRIBUTES);
         try (var jars =
-                Files.newDirectoryStream(PackagedNode.distribution().resolve("lib"), "*.jar")) {
+                Files.newDirectoryStream(
+                        PackagedNode.distribution().resolve("lib"), "*.{jar,options}")) {
             for (Path jar : jars) {
                 Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar.toAbsolutePath());
             }

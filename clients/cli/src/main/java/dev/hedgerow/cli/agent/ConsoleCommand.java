@@ -9,6 +9,7 @@ import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ManagedNode;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URLEncoder;
@@ -124,10 +125,12 @@ public final class ConsoleCommand {
      * Jupyter. That link has its own code, so the printed one stays valid.
      */
     private void browse(ManagedNode node, String page) {
-        String opener = System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open";
+
         Optional<String> browser =
                 session.variable("BROWSER")
-                        .or(() -> Optional.of(opener).filter(_ -> session.terminal().live()));
+                        .or(() ->
+                                Optional.of(Platform.opener())
+                                        .filter(_ -> session.terminal().live()));
         if (browser.filter(name -> !name.isBlank()).isEmpty()) {
             return;
         }
@@ -137,16 +140,8 @@ public final class ConsoleCommand {
                     file,
                     "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\">"
                             .formatted(node.signInLink(page)));
-            // Job control keeps the browser out of the process group that Ctrl-C ends.
             var _ =
-                    new ProcessBuilder(
-                                    "bash",
-                                    "-c",
-                                    "set -m; \"$@\" &",
-                                    "hedgerow",
-                                    browser.get(),
-                                    file.toString())
-                            .redirectInput(Path.of("/dev/null").toFile())
+                    Platform.detached(List.of(browser.get(), file.toString()))
                             .redirectOutput(Redirect.DISCARD)
                             .redirectError(Redirect.DISCARD)
                             .start();

@@ -15,6 +15,7 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,7 +200,10 @@ record SparkEngine(
     private static Path sparkSubmit() {
         return Stream.concat(
                         Stream.ofNullable(System.getenv("SPARK_HOME")).map(home -> home + "/bin"),
-                        Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1)))
+                        Stream.of(
+                                System.getenv()
+                                        .getOrDefault("PATH", "")
+                                        .split(File.pathSeparator, -1)))
                 .map(folder -> Path.of(folder, "spark-submit"))
                 .filter(Files::isExecutable)
                 .findFirst()

@@ -21,13 +21,11 @@ import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.Export;
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -343,10 +341,8 @@ public final class GraphCommands implements PlainCommand.Group {
                     bar.show("dumping", bytes, 0, TextFormat.bytes(bytes));
                 }
             }
-            try (var written = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            Platform.sync(partial);
+            Platform.rename(partial, file);
         } finally {
             Files.deleteIfExists(partial);
         }

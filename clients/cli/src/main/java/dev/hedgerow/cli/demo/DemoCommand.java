@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +80,9 @@ public final class DemoCommand {
                     Failure.INVALID_REQUEST,
                     "The demo runs with 1 or %d nodes, not with %d".formatted(CLUSTER, count));
         }
+        if (fleet || count != 1) {
+            Platform.requireClusters("This demo");
+        }
         play(count, fleet, port, agent, exit);
         return 0;
     }
@@ -88,7 +92,7 @@ public final class DemoCommand {
         Path home = Versions.home();
         Path folder = folder();
         DemoOutput demoOutput = new DemoOutput(terminal, environment.clock());
-        Path launcher = home.resolve("bin/hedgerow");
+        Path launcher = Versions.launcher();
         // the log is written next to the data directory
         Path data =
                 options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));

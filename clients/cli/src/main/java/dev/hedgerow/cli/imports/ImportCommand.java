@@ -13,6 +13,7 @@ import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.Platform;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -204,10 +205,8 @@ public final class ImportCommand {
                 found.filter(file ->
                                 Files.isRegularFile(file)
                                         && !ZipArchive.isLeftOut(
-                                                Path.of(each)
-                                                        .relativize(file)
-                                                        .toString()
-                                                        .replace(File.separatorChar, '/')))
+                                                Platform.withSlashes(
+                                                        Path.of(each).relativize(file))))
                         .map(Path::toString)
                         .sorted()
                         .forEach(files::add);

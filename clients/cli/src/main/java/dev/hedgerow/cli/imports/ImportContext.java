@@ -19,6 +19,7 @@ import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedReader;
@@ -63,7 +64,7 @@ record ImportContext(
 
     /** The file with the schema, in the current folder. */
     Path schemaFile() {
-        return Path.of(address.graph().replace('/', '-') + ".pg");
+        return Path.of(Platform.fileName(address.graph().replace('/', '-') + ".pg"));
     }
 
     /** The schema of the file, if there is one. */

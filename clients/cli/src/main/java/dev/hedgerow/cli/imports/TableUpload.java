@@ -9,9 +9,9 @@ import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableColumn;
 import dev.hedgerow.imports.RowProblem;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -43,7 +43,7 @@ final class TableUpload implements AutoCloseable {
                     new GraphImport.Upload(
                             file.path(),
                             Integer.toString(files.size()),
-                            Optional.of(file.path().toString().replace(File.separatorChar, '/'))));
+                            Optional.of(Platform.withSlashes(file.path()))));
         }
         upload = context.begin(files);
     }
@@ -129,7 +129,10 @@ final class TableUpload implements AutoCloseable {
      * later import takes it.
      */
     void keepRejected(TableProposal proposal) throws IOException {
-        Path file = Path.of(context.address().graph().replace('/', '-') + ".rejected");
+        Path file =
+                Path.of(
+                        Platform.fileName(
+                                context.address().graph().replace('/', '-') + ".rejected"));
         if (proposal.problems().stream().anyMatch(each -> each.kind() == RowProblem.Kind.BAD_ROW)) {
             try (InputStream rows = upload.skipped()) {
                 Files.copy(rows, file, StandardCopyOption.REPLACE_EXISTING);

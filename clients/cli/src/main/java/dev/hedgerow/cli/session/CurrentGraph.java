@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.session;
 
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ public final class CurrentGraph {
     }
 
     private Path file() {
-        return Path.of(environment.getOrDefault("HOME", ".")).resolve(".hedgerow/graph");
+        return Path.of(Platform.home(environment).orElse(".")).resolve(".hedgerow/graph");
     }
 
     /** The view with {@code .} replaced by the current graph. */

@@ -12,11 +12,11 @@ import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.oauth2.sdk.token.Tokens;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +40,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
     public record Refresh(String endpoint, String clientId, String token) {}
 
     public static Path file(Session session) {
-        return Path.of(session.variable("HOME").orElse("."), ".hedgerow", "login.json");
+        return Path.of(session.home().orElse("."), ".hedgerow", "login.json");
     }
 
     public static Optional<SavedLogin> read(Path file) {
@@ -64,10 +64,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
                             Files.createDirectories(Objects.requireNonNull(file.getParent())),
                             "login",
                             ".new");
-            Files.move(
-                    Files.write(next, JsonOutput.MAPPER.writeValueAsBytes(this)),
-                    file,
-                    StandardCopyOption.ATOMIC_MOVE);
+            Platform.rename(Files.write(next, JsonOutput.MAPPER.writeValueAsBytes(this)), file);
             return this;
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot write " + file);

@@ -10,7 +10,9 @@ import dev.hedgerow.client.ManagedNode;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ShellWords;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -247,7 +249,7 @@ public final class Session {
                             : value);
             managed =
                     new ManagedNode(
-                            Versions.home().resolve("bin/hedgerow"),
+                            Versions.launcher(),
                             Versions.own(),
                             Path.of(absolute(options.open.get())),
                             fixed,
@@ -280,11 +282,18 @@ public final class Session {
 
     /** The configuration of an agent passes through no shell, which would expand the tilde. */
     private String absolute(String path) {
-        String home = variable("HOME").orElse(System.getProperty("user.home"));
-        return Path.of(path.startsWith("~/") ? home + path.substring(1) : path)
+        String home = home().orElse(System.getProperty("user.home"));
+        return Path.of(
+                        path.startsWith("~/") || path.startsWith("~" + File.separator)
+                                ? home + path.substring(1)
+                                : path)
                 .toAbsolutePath()
                 .normalize()
                 .toString();
+    }
+
+    Optional<String> home() {
+        return Platform.home(environment);
     }
 
     public void release() {

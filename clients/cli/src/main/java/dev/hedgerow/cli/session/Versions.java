@@ -20,12 +20,21 @@ public final class Versions implements IVersionProvider {
 
     /** The directory of the distribution that runs this command. */
     public static Path home() {
-        String home = System.getProperty("hedgerow.home", "");
-        if (home.isEmpty()) {
+        return given("hedgerow.home");
+    }
+
+    /** The executable {@code hedgerow} of that distribution. */
+    public static Path launcher() {
+        return given("hedgerow.launcher");
+    }
+
+    private static Path given(String property) {
+        String path = System.getProperty(property, "");
+        if (path.isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "This command starts a node and must be run by bin/hedgerow");
         }
-        return Path.of(home);
+        return Path.of(path);
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.terminal;
 
 import dev.hedgerow.kernel.ControlCharacters;
+import dev.hedgerow.kernel.Platform;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * remembers why a write failed; {@link PrintStream} does not.
  */
 public final class Output extends PrintStream {
-    private static final String OUTPUT_CLOSED = "Broken pipe";
 
     private final Sink sink;
 
@@ -80,7 +80,7 @@ public final class Output extends PrintStream {
             return;
         }
         String reason = sink.failure == null ? "" : String.valueOf(sink.failure.getMessage());
-        if (reason.equals(OUTPUT_CLOSED)) {
+        if (Platform.isBrokenPipe(reason)) {
             throw new OutputClosed();
         }
         throw new IOException("The output could not be written: " + reason, sink.failure);

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.terminal;
 
+import dev.hedgerow.kernel.Platform;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -28,7 +29,9 @@ public record Terminal(Output out, Output err, int outWidth, int errWidth, boole
                 width(properties.getProperty("hedgerow.out", "")),
                 width(properties.getProperty("hedgerow.err", "")),
                 environment.getOrDefault("NO_COLOR", "").isEmpty()
-                        && !environment.getOrDefault("TERM", "dumb").equals("dumb"));
+                        && !environment
+                                .getOrDefault("TERM", Platform.IS_WINDOWS ? "" : "dumb")
+                                .equals("dumb"));
     }
 
     /** Streams that are not terminals, such as files. */

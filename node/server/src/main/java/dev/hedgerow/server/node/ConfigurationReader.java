@@ -7,6 +7,7 @@ import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.placement.GraphPlacement;
@@ -36,6 +37,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads the configuration: flags override the environment, which overrides the file. Every key is a
@@ -64,6 +66,15 @@ public final class ConfigurationReader {
         return reader.build();
     }
 
+    /** The same without a file and without variables. */
+    public static NodeConfiguration ofFlags(List<String> flags) {
+        var reader = new ConfigurationReader();
+        var given = new TreeMap<String, Value>();
+        reader.flags(flags, given);
+        given.forEach(reader::put);
+        return reader.build();
+    }
+
     private void collect(List<String> flags, Map<String, String> environment) {
         var given = new TreeMap<String, Value>();
         flags(flags, given);
@@ -71,6 +82,15 @@ public final class ConfigurationReader {
         file(file == null ? Path.of(FILE) : Path.of(file.text()), file != null);
         environment(environment);
         given.forEach(this::put);
+        Stream.of(
+                        NodeOption.CLUSTER_ADDRESS,
+                        NodeOption.JOIN,
+                        NodeOption.PEERS,
+                        NodeOption.CELL_TOKEN,
+                        NodeOption.PROVIDER,
+                        NodeOption.ON_VOLUME)
+                .filter(values::containsKey)
+                .forEach(each -> Platform.requireClusters(value(each).place()));
     }
 
     /**

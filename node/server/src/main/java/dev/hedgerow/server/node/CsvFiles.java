@@ -8,6 +8,7 @@ import dev.hedgerow.files.Csv;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -116,13 +117,16 @@ final class CsvFiles implements CsvSource {
                     Failure.FORBIDDEN,
                     "LOAD CSV cannot read files. The node's operator can allow folders with the setting csv-folders.");
         }
-        if (uri.getRawAuthority() == null && uri.getPath().indexOf(0) < 0) {
+        // On Windows, this also turns /C:/a.csv into an absolute path.
+        Path inner = Platform.path(uri.getPath().replaceFirst("^/+", "")).orElse(null);
+        if (uri.getRawAuthority() == null && inner != null) {
             for (Path folder : folders) {
                 for (Path path :
-                        List.of(
-                                Path.of(uri.getPath()),
-                                folder.resolve(uri.getPath().replaceFirst("^/+", "")))) {
-                    Path real = Files.isRegularFile(path) ? allowed.real(path).orElse(null) : null;
+                        List.of(folder.resolve("/").resolve(inner), folder.resolve(inner))) {
+                    Path real =
+                            allowed.hasAllowedRoot(path) && Files.isRegularFile(path)
+                                    ? allowed.real(path).orElse(null)
+                                    : null;
                     if (real != null) {
                         return Files.newInputStream(real, LinkOption.NOFOLLOW_LINKS);
                     }

@@ -7,17 +7,14 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,8 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
  * .hedgerow/nodes} of the home folder contains its address, so that commands find it.
  */
 public final class NodeFiles {
-    private static final Set<PosixFilePermission> OWNER =
-            PosixFilePermissions.fromString("rw-------");
 
     /** All files and folders that a node creates in its data folder. */
     private static final Set<String> OWN =
@@ -346,9 +341,9 @@ public final class NodeFiles {
         }
         try {
             Files.deleteIfExists(made);
-            Files.createFile(made, PosixFilePermissions.asFileAttribute(OWNER));
+            Platform.createPrivateFile(made);
             Files.writeString(made, token + "\n", StandardOpenOption.SYNC);
-            Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
+            Platform.rename(made, file);
         } catch (IOException e) {
             throw failed(e, file);
         }
@@ -386,9 +381,7 @@ public final class NodeFiles {
 
     private Optional<Object> lockIdentity() {
         try {
-            return Optional.ofNullable(
-                    Files.readAttributes(data.resolve("lock"), BasicFileAttributes.class)
-                            .fileKey());
+            return Optional.of(Platform.identity(data.resolve("lock")));
         } catch (IOException _) {
             return Optional.empty();
         }

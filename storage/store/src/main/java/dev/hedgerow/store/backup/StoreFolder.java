@@ -3,17 +3,15 @@ package dev.hedgerow.store.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
 /**
@@ -125,40 +123,12 @@ public final class StoreFolder {
 
     public static void endRestore(Path folder) throws IOException {
         Files.delete(folder.resolve(RESTORING_FILE));
-        sync(folder);
+        Platform.sync(folder);
     }
 
     /** Writes a small file atomically and durably. */
     static void write(Path folder, String name, String text) {
-        Path fresh = folder.resolve(name + ".new");
-        try {
-            try (var channel =
-                    FileChannel.open(
-                            fresh,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.WRITE,
-                            StandardOpenOption.TRUNCATE_EXISTING)) {
-                var bytes = ByteBuffer.wrap(text.getBytes(US_ASCII));
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                channel.force(true);
-            }
-            Files.move(fresh, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-            sync(folder);
-        } catch (IOException e) {
-            throw HedgerowException.causedBy(
-                    e,
-                    Failure.INPUT_OUTPUT,
-                    "%s in %s could not be written".formatted(name, folder));
-        }
-    }
-
-    /** Makes the names in a folder durable. */
-    public static void sync(Path folder) throws IOException {
-        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DurableFiles.write(folder.resolve(name), text.getBytes(US_ASCII));
     }
 
     /** Creates the folder, or checks that it is empty. */

@@ -2,6 +2,7 @@ package dev.hedgerow.store.storage;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +43,12 @@ final class NativePaths {
 
     /** Every process uses the same link for a target, so killed ones leave nothing more behind. */
     private static Path link(Path target) throws IOException {
+        if (Platform.IS_WINDOWS) {
+            throw HedgerowException.of(
+                    Failure.INVALID_CONFIGURATION,
+                    "On Windows, the store cannot use %s, whose name has an emoji or another character beyond U+FFFF: choose another directory"
+                            .formatted(target));
+        }
         Path probe = Files.createTempDirectory("hedgerow");
         UserPrincipal user = Files.getOwner(probe);
         Path links = probe.resolveSibling("hedgerow-links-" + user.getName());

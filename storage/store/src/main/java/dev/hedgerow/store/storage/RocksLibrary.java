@@ -2,6 +2,7 @@ package dev.hedgerow.store.storage;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URL;
@@ -9,7 +10,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
@@ -76,7 +76,7 @@ public final class RocksLibrary {
             var _ = in.transferTo(Channels.newOutputStream(file));
             file.force(true);
         }
-        Files.move(fresh, library, StandardCopyOption.ATOMIC_MOVE);
+        Platform.rename(fresh, library);
         return version;
     }
 

@@ -1,0 +1,209 @@
+package dev.hedgerow.cli.launcher;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.StringTokenizer;
+
+/**
+ * Prints the command line of the JVM for the arguments of {@code hedgerow}: for a POSIX shell, or
+ * on Windows for {@code CreateProcess}.
+ *
+ * <p>The shim sets the property {@code hedgerow.home}, and others of that prefix, which are passed
+ * on. It moves {@code JAVA_TOOL_OPTIONS} and its relatives into {@code HEDGEROW_IMPLICIT_OPTS},
+ * because agents and heap sizes are not meant for this JVM.
+ */
+final class Launcher {
+    static final boolean IS_WINDOWS = File.separatorChar == '\\';
+
+    private static final String SERVER = "dev.hedgerow.server.Main";
+    private static final int SMALL_HEAP_MEGABYTES = 256;
+
+    private final Map<String, String> environment;
+    private final Command command;
+    private final File home = new File(System.getProperty("hedgerow.home", ""));
+    private final ClassArchives archives;
+    private final List<String> line = new ArrayList<>();
+
+    private Launcher(Command command, Map<String, String> environment) {
+        this.command = command;
+        this.environment = environment;
+        this.archives = new ClassArchives(home, environment);
+    }
+
+    static void main(String[] arguments) {
+        try {
+            String line = new Launcher(Command.of(List.of(arguments)), System.getenv()).line();
+            // The arguments were decoded with this character set.
+            System.out.write(
+                    line.getBytes(Charset.forName(System.getProperty("sun.jnu.encoding"))));
+            System.out.flush();
+        } catch (IllegalArgumentException | IOException e) {
+            System.err.println("hedgerow: " + e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    private String line() throws IOException {
+        addCommon();
+        if (command.is("up")) {
+            addNode();
+        } else if (command.isOffline()) {
+            // Only C2 uses the CPU's instructions for AES.
+            add("-XX:TieredStopAtLevel=" + (command.is("backup", "fetch") ? 4 : 1), "-Xmx256m");
+            addMain(archives.allJars(), SERVER, 0);
+        } else {
+            addClient();
+        }
+        var text = new StringBuilder(IS_WINDOWS ? "" : shellPrefix());
+        for (String word : line) {
+            text.append(IS_WINDOWS ? forWindows(word) : "'" + word.replace("'", "'\\''") + "'")
+                    .append(' ');
+        }
+        return text.toString();
+    }
+
+    private String shellPrefix() {
+        // Long reads allocate beside the heap on all carriers, and as many arenas would keep that.
+        return (command.is("up") ? "export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}; " : "")
+                + (command.writesData() ? "umask 077; exec " : "exec ");
+    }
+
+    /**
+     * Quotes a word for {@code CommandLineToArgvW}, where backslashes escape only before a quote.
+     * Without quotes, {@code java.exe} would expand wildcards.
+     */
+    private static String forWindows(String word) {
+        var quoted = new StringBuilder("\"");
+        int backslashes = 0;
+        for (int i = 0; i < word.length(); i++) {
+            char next = word.charAt(i);
+            quoted.repeat('\\', next == '"' ? backslashes + 1 : 0).append(next);
+            backslashes = next == '\\' ? backslashes + 1 : 0;
+        }
+        return quoted.repeat('\\', backslashes).append('"').toString();
+    }
+
+    private void addCommon() {
+        add(
+                new File(System.getProperty("java.home"), IS_WINDOWS ? "bin/java.exe" : "bin/java")
+                        .getPath());
+        for (String name : System.getProperties().stringPropertyNames()) {
+            if (name.startsWith("hedgerow.")) {
+                add("-D" + name + "=" + System.getProperty(name));
+            }
+        }
+        add("-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8");
+        add("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+        add("-XX:-UsePerfData", "-Xlog:disable");
+        if (IS_WINDOWS) {
+            // Schemas, exports and answers have the same bytes on every system.
+            add("-Dline.separator=\n");
+        }
+        // Wheels have RocksDB's library as a file, so that no data directory needs a copy.
+        var libraries = new File(home, "lib/native");
+        if (libraries.isDirectory()) {
+            add("-Djava.library.path=" + libraries);
+        }
+    }
+
+    private void addNode() throws IOException {
+        int heap = heapMegabytes();
+        if (!choosesArchive()) {
+            line.addAll(archives.forNode(command));
+        }
+        // Lucene compares vectors with the incubating SIMD API, of which the JVM warns at each
+        // start.
+        if (hasModule("jdk.incubator.vector")) {
+            add("--add-modules=jdk.incubator.vector");
+        }
+        add("-Xlog:all=error:stderr", "-Xlog:cds*=off:stderr", "-Xlog:aot*=off:stderr");
+        add("-ea:dev.hedgerow...", "-XX:+UseCompactObjectHeaders");
+        add("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heap + "m");
+        if (heap <= SMALL_HEAP_MEGABYTES) {
+            // One thread collects a small heap faster, and needs no tables of its own for it.
+            add("-XX:+UseSerialGC", "-Xms48m");
+        } else {
+            // G1's adaptive threshold falls below the live data of a heap that has not grown, and
+            // every third collection then marks all of it.
+            add("-Xms128m", "-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=50");
+        }
+        if (command.has("--managed")) {
+            // A library's node lives briefly, and C2 would cost its first ten thousand calls more
+            // than it saves. Heavy work reaches these thresholds soon. The factor is for methods of
+            // the AOT cache.
+            add("-XX:Tier4InvocationThreshold=50000", "-XX:Tier4CompileThreshold=150000");
+            add("-XX:+UnlockDiagnosticVMOptions", "-XX:Tier2ProfileDelayFactor=2000");
+        }
+        // A call into RocksDB pins the carrier of its virtual thread.
+        int carriers = Runtime.getRuntime().availableProcessors() + 6;
+        add("-Djdk.virtualThreadScheduler.parallelism=" + carriers);
+        // Jetty would delay the start: it asks JMX for the size of a cache line, and loads all
+        // locales.
+        add("-Dorg.eclipse.jetty.util.referencesPerCacheLine=16", "-Djava.locale.providers=SPI");
+        addMain(archives.classPathOfNode(), SERVER, 1);
+    }
+
+    private static boolean hasModule(String name) throws IOException {
+        return ClassArchives.text(new File(System.getProperty("java.home"), "release"))
+                .contains(name);
+    }
+
+    /** The JVM takes only one archive, and the user's comes first. */
+    private boolean choosesArchive() {
+        String given = variable("HEDGEROW_JAVA_OPTS") + " " + variable("HEDGEROW_IMPLICIT_OPTS");
+        return given.contains("-XX:AOTC")
+                || given.contains("-XX:AOTMode=off")
+                || given.contains("-Xshare")
+                || given.contains("SharedArchiveFile");
+    }
+
+    private void addClient() throws IOException {
+        // These two convert exports and the rows of other databases themselves.
+        int heap = command.is("import") || command.is("load") ? heapMegabytes() : 0;
+        line.addAll(archives.forClient(command));
+        add("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        add("-Xmx" + Math.max(SMALL_HEAP_MEGABYTES, heap) + "m");
+        addMain(archives.allJars(), "dev.hedgerow.cli.Main", 0);
+    }
+
+    private void addMain(String classPath, String main, int firstWord) {
+        for (var given = new StringTokenizer(variable("HEDGEROW_JAVA_OPTS"));
+                given.hasMoreTokens(); ) {
+            add(given.nextToken());
+        }
+        add("-cp", classPath, main);
+        line.addAll(command.words().subList(firstWord, command.words().size()));
+    }
+
+    private int heapMegabytes() {
+        String heap = variable("HEDGEROW_HEAP").isEmpty() ? "1g" : variable("HEDGEROW_HEAP");
+        int digits = heap.length() - 1;
+        boolean isSize = digits >= 1 && digits <= 6 && "mMgG".indexOf(heap.charAt(digits)) >= 0;
+        for (int i = 0; i < digits; i++) {
+            isSize &= Character.isDigit(heap.charAt(i));
+        }
+        if (!isSize) {
+            throw new IllegalArgumentException(
+                    "HEDGEROW_HEAP is a size such as 96m or 4g, not '" + heap + "'");
+        }
+        int unit = Character.toLowerCase(heap.charAt(digits)) == 'g' ? 1024 : 1;
+        int megabytes = unit * Integer.parseInt(heap.substring(0, digits));
+        if (megabytes < 64) {
+            throw new IllegalArgumentException("HEDGEROW_HEAP is at least 64m, not " + heap);
+        }
+        return megabytes;
+    }
+
+    private String variable(String name) {
+        return environment.getOrDefault(name, "");
+    }
+
+    private void add(String... words) {
+        Collections.addAll(line, words);
+    }
+}
