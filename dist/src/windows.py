@@ -76,7 +76,9 @@ def _prepare_console(restore: ExitStack) -> list[str]:
         if _kernel.GetConsoleMode(handle, ctypes.byref(mode)):
             restore.callback(_kernel.SetConsoleMode, handle, mode.value)
             restore.callback(_kernel.SetConsoleOutputCP, _kernel.GetConsoleOutputCP())
+            restore.callback(_kernel.SetConsoleCP, _kernel.GetConsoleCP())
             _kernel.SetConsoleMode(handle, mode.value | _ENABLE_VIRTUAL_TERMINAL_PROCESSING)
             _kernel.SetConsoleOutputCP(_CP_UTF8)
+            _kernel.SetConsoleCP(_CP_UTF8)
             properties.append(f"-Dhedgerow.{name}={os.get_terminal_size(descriptor).columns}")
     return properties

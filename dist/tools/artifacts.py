@@ -220,10 +220,12 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
         f"Requires-Dist: hedgerow-client=={WHEEL_VERSION}",
         f"Requires-Dist: hedgerow-runtime=={WHEEL_VERSION}",
         f"Requires-Dist: hedgerow-cache=={WHEEL_VERSION}",
+    ]
+    extra = [
         "Provides-Extra: embeddings",
         f'Requires-Dist: hedgerow-embeddings=={WHEEL_VERSION}; extra == "embeddings"',
     ]
-    write_wheel(folder, "hedgerow", tag, own, metadata)
+    write_wheel(folder, "hedgerow", tag, own, metadata if IS_WINDOWS else metadata + extra)
     metadata = [
         "Summary: The Java runtime of Hedgerow",
         "License-Expression: GPL-2.0-only WITH Classpath-exception-2.0",

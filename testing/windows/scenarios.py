@@ -12,6 +12,7 @@ import sys
 import tempfile
 import threading
 import unittest
+import uuid
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -116,6 +117,25 @@ class Windows(unittest.TestCase):
         self.command("backup", "restore", "backup", "--data", "restored")
         with hedgerow.open(self.folder / "restored") as db:
             self.assertEqual(column(db.graph("sky"), "MATCH ()-[f]->() RETURN count(f)"), [5366])
+
+    def test_bulk_load_is_merged_dumped_and_backed_up(self) -> None:
+        table, archive = self.folder / "notes.csv", self.folder / "archive"
+        archive.mkdir()
+        rows = (f"{uuid.UUID(int=i)},{f'word{i} ' * 40}\n" for i in range(50_000))
+        table.write_text("id,text\n" + "".join(rows))
+        with hedgerow.open(self.data, archive_location=archive) as db:
+            db.import_files("notes", table)
+            with db.graph("notes").branch("edit") as draft:
+                draft.query("MATCH (n) WITH n LIMIT 100 DELETE n")
+            db.graph("notes").dump(self.folder / "dump")
+            db.load_dump("copy", self.folder / "dump")
+            db.back_up_cell().wait()
+            db.check_cell_backup().wait()
+            db.graph("notes").delete(purge=True).wait()
+        with hedgerow.open(self.data) as db:
+            self.assertEqual(column(db.graph("copy"), "MATCH (n) RETURN count(n)"), [49_900])
+            zoned = column(db.graph("copy"), "RETURN datetime('2026-01-01T12:00[Europe/Berlin]')")
+            self.assertEqual(zoned[0].tzname(), "CET")
 
     def test_arguments_arrive_unchanged(self) -> None:
         (self.folder / "a file for the wildcard").touch()

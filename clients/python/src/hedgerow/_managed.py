@@ -230,22 +230,18 @@ class ManagedNode:
             while time.monotonic() < begun + _START_MAX:
                 with suppress(OSError, ValueError, KeyError, TypeError):
                     return _Hold(self.directory)
-                if started is None or started.returncode is not None:
+                if (started is None or started.returncode is not None) and take_turn():
                     if _platform.is_locked(self.directory / "lock"):
                         self._require_managed(has_waited=time.monotonic() > begun + _LOCKED_MAX)
-                    elif started and started.returncode and not self._was_locked_out(begun):
+                    elif started and started.returncode:
                         raise self._ended("did not start")
-                    elif take_turn():
+                    else:
                         started = self._start()
                         # The client loads while the JVM starts.
                         import_module("._api", __package__)
                         _version()
                 time.sleep(_POLL)
             raise self._ended(f"did not start within {_START_MAX:g} s")
-
-    def _was_locked_out(self, begun: float) -> bool:
-        """Whether a start has met a lock that is gone now, such as that of a probe on Windows."""
-        return "is in use by" in self._printed() and time.monotonic() < begun + _LOCKED_MAX
 
     def _require_managed(self, has_waited: bool) -> None:
         is_server = False

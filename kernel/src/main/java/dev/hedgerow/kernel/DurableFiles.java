@@ -65,16 +65,20 @@ public final class DurableFiles {
      * Links are not followed.
      */
     public static void delete(Path folder) {
-        if (!Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-            return;
+        if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+            discard(folder);
+            sync(parent(folder));
         }
+    }
+
+    /** Like {@link #delete}, for temporary files, which a crash may bring back. */
+    public static void discard(Path folder) {
         try {
             Files.walkFileTree(folder, new Deletion());
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e, "directory %s could not be deleted".formatted(folder));
         }
-        sync(parent(folder));
     }
 
     /** The sorted names in a folder; empty if it does not exist. */
@@ -133,7 +137,7 @@ public final class DurableFiles {
             if (failure != null && !(failure instanceof NoSuchFileException)) {
                 throw failure;
             }
-            Files.deleteIfExists(folder);
+            Platform.deleteEmptied(folder);
             return FileVisitResult.CONTINUE;
         }
     }

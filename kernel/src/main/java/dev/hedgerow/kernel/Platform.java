@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -114,6 +115,21 @@ public final class Platform {
                     throw e;
                 }
                 Environment.system().clock().sleep(RENAME_PAUSE);
+            }
+        }
+    }
+
+    /**
+     * Deletes a directory whose files are deleted. Windows can keep their names while they are
+     * open, also through another hard link, as the tables of RocksDB are. The directory then stays
+     * behind.
+     */
+    static void deleteEmptied(Path folder) throws IOException {
+        try {
+            Files.deleteIfExists(folder);
+        } catch (DirectoryNotEmptyException e) {
+            if (!IS_WINDOWS) {
+                throw e;
             }
         }
     }

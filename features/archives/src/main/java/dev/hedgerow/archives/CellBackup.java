@@ -195,9 +195,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
             }
             remembered = next;
         } finally {
-            for (Path each : tree(folder).reversed()) {
-                Files.delete(each);
-            }
+            DurableFiles.discard(folder);
         }
     }
 

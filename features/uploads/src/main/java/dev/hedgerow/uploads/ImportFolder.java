@@ -200,7 +200,7 @@ final class ImportFolder implements AutoCloseable {
                 Files.createDirectories(file.resolveSibling(""));
                 long bytes = copy(content, file, BYTES_MAX - others);
                 if (ZipArchive.isArchive(name)) {
-                    unpack(file, Math.min(ZipArchive.BYTES_MAX, BYTES_MAX - others));
+                    unpack(name, Math.min(ZipArchive.BYTES_MAX, BYTES_MAX - others));
                 } else {
                     files.put(name, bytes);
                 }
@@ -290,7 +290,8 @@ final class ImportFolder implements AutoCloseable {
         origins.remove(name);
     }
 
-    private void unpack(Path archive, long room) throws IOException {
+    private void unpack(String sent, long room) throws IOException {
+        Path archive = stored(sent);
         Path folder = path.resolve("unpacked");
         try {
             List<Path> unpacked = ZipArchive.unpack(archive, folder, room, this::checkOpen);
@@ -301,14 +302,14 @@ final class ImportFolder implements AutoCloseable {
                     throw HedgerowException.of(
                             Failure.INVALID_REQUEST,
                             "%s has the file %s, and the import has one with that name: rename one"
-                                    .formatted(archive.getFileName(), each.getFileName()));
+                                    .formatted(sent, each.getFileName()));
                 }
             }
             for (Path each : unpacked) {
                 String name = String.valueOf(each.getFileName());
                 origins.remove(name);
                 files.put(name, Files.size(Files.move(each, archive.resolveSibling(name))));
-                archives.put(name, String.valueOf(archive.getFileName()));
+                archives.put(name, sent);
             }
         } finally {
             DurableFiles.delete(folder);

@@ -7,13 +7,18 @@ import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +46,30 @@ class ImportFoldersTest {
             folders.end("token", "used");
             assertThat(root).isEmptyDirectory();
         });
+    }
+
+    @Test
+    void archiveWithTheNameOfADeviceIsReplacedLikeAnyOther() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            ImportFolder folder =
+                    new ImportFolders(root, world.outside()).open("token", "a", () -> true);
+            folder.receive("aux.zip", Optional.empty(), archiveOf("old.csv"));
+            folder.receive("aux.zip", Optional.empty(), archiveOf("new.csv"));
+
+            assertThat(folder.paths()).map(folder::nameOf).containsExactly("new.csv");
+        });
+    }
+
+    private static InputStream archiveOf(String name) {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry(name));
+            rows().transferTo(zip);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new ByteArrayInputStream(bytes.toByteArray());
     }
 
     @Test

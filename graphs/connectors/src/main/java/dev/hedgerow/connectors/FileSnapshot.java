@@ -10,6 +10,7 @@ import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.imports.SchemaEdit;
 import dev.hedgerow.kernel.DiskClaim;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
@@ -21,7 +22,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -232,13 +232,8 @@ public final class FileSnapshot implements AutoCloseable {
     @Override
     public void close() {
         opened.forEach(RowSource::close);
-        try (claim;
-                Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The copy in %s cannot be deleted".formatted(folder));
+        try (claim) {
+            DurableFiles.discard(folder);
         }
     }
 }

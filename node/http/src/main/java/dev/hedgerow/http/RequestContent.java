@@ -170,7 +170,8 @@ final class RequestContent implements HttpCall.Content {
 
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
-                int count = in.read(bytes, offset, length);
+                // Jetty keeps a whole buffer for each read, however little it holds.
+                int count = in.readNBytes(bytes, offset, length);
                 int kept = 0;
                 for (int i = offset; i < offset + count; i++) {
                     kept += ofPart++ < FIELD_BYTES_MAX ? 1 : 0;
@@ -183,11 +184,11 @@ final class RequestContent implements HttpCall.Content {
                 }
                 reservation.take(kept);
                 try {
-                    claim.add(Math.max(0, count));
+                    claim.add(count);
                 } catch (IOException e) {
                     throw HedgerowException.ofFile(e, "The files of the form cannot be stored");
                 }
-                return count;
+                return count == 0 && length > 0 ? -1 : count;
             }
         };
     }

@@ -389,6 +389,20 @@ class HttpServerLoadTest {
                 .contains("needs more than");
     }
 
+    @Test
+    void formInChunksOfOneByteDoesNotKeepABufferForEach() throws IOException {
+        start(10, 5, timeouts(LONG, LONG));
+        String part =
+                "--b\r\nContent-Disposition: form-data; name=\"node\"\r\n\r\n"
+                        + "y".repeat(16_000)
+                        + "\r\n";
+        String chunks = (part.repeat(25) + "--b--\r\n").replaceAll("(?s).", "1\r\n$0\r\n");
+        String head =
+                "POST /forms HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nTransfer-Encoding: chunked\r\nContent-Type: multipart/form-data; boundary=b\r\n\r\n";
+
+        assertThat(response(send(head + chunks + "0\r\n\r\n"))).endsWith("[\"node\"]");
+    }
+
     private double bodies() {
         return gauge("bodies.bytes");
     }

@@ -1,10 +1,9 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.kernel.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 
 /** A folder that is deleted with its files at the end. */
 public final class TemporaryFolder implements AutoCloseable {
@@ -24,13 +23,7 @@ public final class TemporaryFolder implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        List<Path> files;
-        try (var all = Files.walk(path)) {
-            files = all.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path file : files) {
-            Files.deleteIfExists(file);
-        }
+    public void close() {
+        DurableFiles.discard(path);
     }
 }

@@ -4,13 +4,13 @@ import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.disk.SortBuffer;
 import dev.hedgerow.disk.SortedRun;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.sort.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -125,20 +125,6 @@ final class RocksBulkIngest implements BulkIngest {
 
     @Override
     public void close() {
-        delete(folder);
-    }
-
-    /** Deletes a folder if it exists. */
-    static void delete(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (var files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw failed(e);
-        }
+        DurableFiles.discard(folder);
     }
 }

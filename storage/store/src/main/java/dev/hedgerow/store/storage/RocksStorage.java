@@ -138,7 +138,7 @@ public final class RocksStorage implements Storage {
             }
             files = Files.getFileStore(folder);
             staged = folder.resolve("staged");
-            RocksBulkIngest.delete(staged);
+            DurableFiles.discard(staged);
             WalTailCheck.verify(folder, Files.exists(folder.resolve(MARK)));
             if (!hasReserve()) {
                 // recovery would write the whole log as an SST file, and preallocate the next log

@@ -121,7 +121,10 @@ final class PolicyTest {
             post(server.token(), "/%s/branches".formatted(graph), "name", "mia/x");
             // Whatever the policy says, an agent writes only to branches of its own.
             assertThat(
-                            server.tool(agent, "start_branch", Map.of("graph", graph, "name", "x"))
+                            server.tool(
+                                            agent,
+                                            "start_branch",
+                                            Map.of("graph", graph, "name", "agent/mia/x"))
                                     .body())
                     .doesNotContain("\"code\"");
         }
