@@ -85,6 +85,8 @@ def java_runtime(staging: Path, linked: Path | None) -> Files:
         own = ["-J-XX:AOTMode=record", f"-J-XX:AOTConfiguration={staging / 'unused'}"]
         own += ["-J-Xlog:disable", "-J-XX:TieredStopAtLevel=1"]
         options = ["--add-modules", MODULES, "--no-header-files", "--no-man-pages"]
+        # Every start reads java.base, and train.py patches it.
+        options.append(r"--compress=zip-6:filter=regex:/(?!java\.base/).*")
         run(Path(os.environ["JAVA_HOME"], "bin/jlink"), *own, *options, "--output", runtime)
     if IS_WINDOWS:
         java = runtime / "bin/java.exe"

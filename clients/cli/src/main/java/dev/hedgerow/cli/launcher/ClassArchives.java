@@ -156,7 +156,14 @@ final class ClassArchives {
         if (folder == null || Launcher.IS_WINDOWS) {
             return List.of();
         }
-        var file = new File(folder, prefix + key(jars) + ".jsa");
+        // The jars of libraries have their versions in their names.
+        var own = new ArrayList<File>();
+        for (File jar : jars) {
+            if (jar.getName().startsWith("hedgerow-")) {
+                own.add(jar);
+            }
+        }
+        var file = new File(folder, prefix + key(own) + ".jsa");
         if (file.length() <= kilobytesMin << 10) {
             for (String name : names(folder)) {
                 if (name.startsWith(prefix) && name.endsWith(".jsa")) {

@@ -33,7 +33,8 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
             Side now = prepare(own);
             Side baseline = prepare(other);
             report.line("%s", now.against(baseline, Requests.QUERY, 500));
-            report.line("%s", now.against(baseline, Requests.COMMIT, 100));
+            // After only 10,000 commits, the JIT compiler still takes half of the CPU time.
+            report.line("%s", now.against(baseline, Requests.COMMIT, 500));
             report.line("%s", now.against(baseline, Requests.CREATE, 10));
         }
         report.line("%s", starts(folder, before.get()));

@@ -659,6 +659,18 @@ final class HostileAgentTest {
                                     "MATCH (e {k: $k}) RETURN count(e)",
                                     "parameters",
                                     Map.of("k", key)));
+            if (!isOpen && preview.status() == 409) {
+                // Main has dropped a property that the node has by default, and a reviewer sees
+                // that.
+                Answer conflicts =
+                        ok(server.post(graph + "/merge/preview", Map.of("from", branch)));
+
+                assertThat(conflicts.json().get("conflicts"))
+                        .isNotEmpty()
+                        .allSatisfy(each ->
+                                assertThat(each.toString()).contains(key, "dropped-and-changed"));
+                return;
+            }
             assertThat(ok(preview).json().at("/rows/0/0").asInt())
                     .as("%s of %s", key, branch)
                     .isOne();
