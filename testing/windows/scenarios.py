@@ -14,7 +14,6 @@ import threading
 import unittest
 import uuid
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -233,13 +232,14 @@ class Windows(unittest.TestCase):
             with hedgerow.open(self.data) as db:
                 db.create_graph("rows", exist_ok=True)
                 # Unlike db, this client does not start the node again.
-                with hedgerow.connect(data=self.data, retry_seconds=0) as client:
-                    until, pid = len(acknowledged) + chance.randint(5, 100), self.pid()
-                    work = (write, client.graph("rows"), until, pid, threading.Lock())
-                    with ThreadPoolExecutor(WRITERS) as pool:
-                        for writer in [pool.submit(*work) for _ in range(WRITERS)]:
-                            writer.result()
+                client = hedgerow.connect(data=self.data, retry_seconds=0)
+                until, pid = len(acknowledged) + chance.randint(5, 100), self.pid()
+                work = (client.graph("rows"), until, pid, threading.Lock())
+                # Wine can keep a socket of a killed process open, so a writer may never return.
+                for _ in range(WRITERS):
+                    threading.Thread(target=write, args=work, daemon=True).start()
                 self.assert_ends(pid)
+                self.assertGreaterEqual(len(acknowledged), until)
         with hedgerow.open(self.data) as db:
             found = column(db.graph("rows"), "MATCH (r:Row) WHERE size(r.text) = 5000 RETURN r.id")
         self.assertEqual(acknowledged - set(found), set())
@@ -248,4 +248,4 @@ class Windows(unittest.TestCase):
 
 # A runner may have turned Ctrl-C off, which processes inherit.
 ctypes.windll.kernel32.SetConsoleCtrlHandler(None, False)
-unittest.main(verbosity=2)
+unittest.main(verbosity=2, warnings="ignore")

@@ -173,4 +173,10 @@ final class SimulationTest {
             DeterminismCheck.check(Seeds.next(), scenario::play);
         }
     }
+
+    /** With this seed, a merge that rewrites a type keeps a node against its deletion. */
+    @Test
+    void keptNodeDoesNotCountAsUpdated() {
+        assertThat(Scenarios.play(new GraphScenario(), 916_264_347).acknowledged()).isPositive();
+    }
 }

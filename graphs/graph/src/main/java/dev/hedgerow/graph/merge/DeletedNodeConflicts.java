@@ -100,7 +100,7 @@ final class DeletedNodeConflicts implements AutoCloseable {
                 restoredNodes.add(
                         node.type().type(),
                         node.key(),
-                        kept != null && inputs.states().schemas().isRewritten(node.ref().type())
+                        kept != null && decisions.needsRewrite(node.type(), node.ref(), kept)
                                 ? LoadedRow.value(
                                         Change.Kind.UPDATED, node.type().rows().encode(kept))
                                 : NOTHING);

@@ -35,6 +35,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,12 +186,33 @@ final class MergeDecisions implements AutoCloseable {
         }
     }
 
+    /** Whether a row of the target must be written although the merge keeps its values. */
+    boolean needsRewrite(LoadedType type, Ref ref, Map<Integer, Object> kept) {
+        return needsRewrite(type, () -> inputs.ours().get(space -> space.row(ref)), kept);
+    }
+
+    /**
+     * Whether the merged schema would read other values from the stored bytes than the row must
+     * have.
+     */
+    private boolean needsRewrite(
+            LoadedType type,
+            Supplier<Optional<Entry>> stored,
+            @Nullable Map<Integer, Object> merged) {
+        int number = type.type().number();
+        return schemas().isRewritten(number)
+                && stored.get()
+                        .filter(row ->
+                                !type.rows().decode(row.value()).equals(merged)
+                                        || schemas().writesAllRows(number))
+                        .isPresent();
+    }
+
     /** Decides the rows of one type, which must come in key order. */
     private final class TypeDecider {
         private final LoadedType type;
         private final ExternalSorter byTarget;
         private final Violations violations;
-        private final boolean isRewritten;
 
         /** For ours, theirs, and each state of the base. */
         private final IdentityHashMap<BranchOverlay, SortedLookup> lookups =
@@ -200,7 +222,6 @@ final class MergeDecisions implements AutoCloseable {
             this.type = type;
             this.byTarget = byTarget;
             this.violations = violations;
-            isRewritten = schemas().isRewritten(type.type().number());
         }
 
         void decide(LoadedRow row) {
@@ -220,7 +241,7 @@ final class MergeDecisions implements AutoCloseable {
             if (merged != null && KeptEdges.isDeletedOnOneSide(inputs.base(), versions)) {
                 keptNodes.add(type.type(), row.key(), KEY_ONLY);
             }
-            if (!Objects.equals(ours, merged) || needsRewrite(stored, merged)) {
+            if (!Objects.equals(ours, merged) || needsRewrite(type, () -> stored, merged)) {
                 addDecision(row, stored.isPresent(), merged);
             }
         }
@@ -262,19 +283,6 @@ final class MergeDecisions implements AutoCloseable {
             return true;
         }
 
-        /**
-         * Whether the merged schema would read other values from the stored bytes than the row must
-         * have.
-         */
-        private boolean needsRewrite(
-                Optional<Entry> stored, @Nullable Map<Integer, Object> merged) {
-            return isRewritten
-                    && stored.filter(row ->
-                                    !type.rows().decode(row.value()).equals(merged)
-                                            || schemas().writesAllRows(type.type().number()))
-                            .isPresent();
-        }
-
         private void addDecision(
                 LoadedRow row, boolean isStored, @Nullable Map<Integer, Object> merged) {
             assert isStored || merged != null : "the merge deletes a row that the target lacks";
@@ -308,7 +316,7 @@ final class MergeDecisions implements AutoCloseable {
                     (edge, values) -> {
                         LoadedType type = Objects.requireNonNull(edgeTypes.get(edge.type()));
                         boolean isStored = MergeSides.has(inputs.ours(), edge);
-                        byte[] value = revisionOfKeptEdge(type, isStored, values);
+                        byte[] value = revisionOfKeptEdge(type, edge, isStored, values);
                         var row = LoadedRow.read(type, new KeyedBytes(LoadedRow.key(edge), value));
                         bySource.add(row.key(), value);
                         byTarget.add(row.byTarget(), isStored ? CANCELLED : value);
@@ -332,11 +340,11 @@ final class MergeDecisions implements AutoCloseable {
 
     /**
      * An edge that ours has deleted is inserted again. One that theirs has deleted stays as it is
-     * stored, unless its type is rewritten.
+     * stored, unless the merged schema would misread it.
      */
     private byte[] revisionOfKeptEdge(
-            LoadedType type, boolean isStored, Map<Integer, Object> values) {
-        if (isStored && !schemas().isRewritten(type.type().number())) {
+            LoadedType type, EdgeRef edge, boolean isStored, Map<Integer, Object> values) {
+        if (isStored && !needsRewrite(type, edge, values)) {
             return CANCELLED;
         }
         return LoadedRow.value(
