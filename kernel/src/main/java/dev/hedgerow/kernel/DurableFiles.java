@@ -127,7 +127,7 @@ public final class DurableFiles {
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
                 throws IOException {
-            Files.deleteIfExists(file);
+            Platform.delete(file);
             return FileVisitResult.CONTINUE;
         }
 

@@ -45,8 +45,8 @@ public final class Platform {
             Pattern.compile(
                     "(?i)^(CON|PRN|AUX|NUL|CONIN\\$|CONOUT\\$|(COM|LPT)[0-9¹²³])(?= *(\\.|$))");
 
-    private static final int RENAME_ATTEMPTS = 40;
-    private static final Duration RENAME_PAUSE = Duration.ofMillis(50);
+    private static final int SHARING_ATTEMPTS = 40;
+    private static final Duration SHARING_PAUSE = Duration.ofMillis(50);
 
     private Platform() {}
 
@@ -98,23 +98,37 @@ public final class Platform {
         }
     }
 
-    /**
-     * Renames atomically, and replaces the target. Windows refuses that while a reader or a virus
-     * scanner has one of the files open, so it is tried for two seconds.
-     */
+    /** Renames atomically, and replaces the target. */
     public static void rename(Path source, Path target) throws IOException {
+        whenUnshared(() -> Files.move(source, target, StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    /** Deletes a file that other programs may be reading, if it exists. */
+    public static void delete(Path file) throws IOException {
+        whenUnshared(() -> Files.deleteIfExists(file));
+    }
+
+    private interface NameChange {
+        void run() throws IOException;
+    }
+
+    /**
+     * Windows refuses a change while a reader or a virus scanner has the file open, so it is tried
+     * for two seconds.
+     */
+    private static void whenUnshared(NameChange change) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+                change.run();
                 return;
             } catch (FileSystemException e) {
                 boolean mayBeOpen =
                         e instanceof AccessDeniedException
                                 || e.getClass() == FileSystemException.class;
-                if (!IS_WINDOWS || !mayBeOpen || attempt == RENAME_ATTEMPTS) {
+                if (!IS_WINDOWS || !mayBeOpen || attempt == SHARING_ATTEMPTS) {
                     throw e;
                 }
-                Environment.system().clock().sleep(RENAME_PAUSE);
+                Environment.system().clock().sleep(SHARING_PAUSE);
             }
         }
     }

@@ -259,7 +259,7 @@ public final class NodeFiles {
         long free = data.toFile().getUsableSpace();
         try {
             if (free < BALLAST_BYTES) {
-                Files.deleteIfExists(ballast);
+                Platform.delete(ballast);
             } else if (free > 4L * BALLAST_BYTES && ballast.toFile().length() < BALLAST_BYTES) {
                 Files.write(ballast, new byte[BALLAST_BYTES]);
             }
@@ -316,8 +316,8 @@ public final class NodeFiles {
     /** Deletes the files with the node's address. */
     public void withdraw() {
         try {
-            Files.deleteIfExists(data.resolve("node.json"));
-            Files.deleteIfExists(inHome());
+            Platform.delete(data.resolve("node.json"));
+            Platform.delete(inHome());
         } catch (IOException e) {
             throw failed(e, data.resolve("node.json"));
         }
@@ -340,7 +340,7 @@ public final class NodeFiles {
             return;
         }
         try {
-            Files.deleteIfExists(made);
+            Platform.delete(made);
             Platform.createPrivateFile(made);
             Files.writeString(made, token + "\n", StandardOpenOption.SYNC);
             Platform.rename(made, file);
