@@ -239,7 +239,7 @@ def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
     ]
     cache = trained_cache(folder.parent, own | runtime)
     write_wheel(folder, "hedgerow-cache", tag, cache, metadata)
-    if IS_WINDOWS:
+    if IS_WINDOWS or not onnx:
         return
     metadata = [
         "Summary: ONNX Runtime and tokenizers for the embedding models of Hedgerow",
@@ -277,6 +277,8 @@ def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim
     built = read(ROOT / "dist/target/hedgerow")
     # these class archives belong to the JVM that wrote them
     node = {path: file for path, file in built.items() if not path.endswith(".jsa")}
+    if is_slim:
+        node = {path: f for path, f in node.items() if not (ONNX.match(path) or EC2.match(path))}
     runtime = java_runtime(staging, linked)
 
     (staging / "wheels").mkdir()
@@ -286,8 +288,6 @@ def main(staging: Path, output: Path, client: Path, linked: Path | None, is_slim
     wheels = (staging / "wheels").rename(output / "wheels")
     sbom = output / f"hedgerow-{VERSION}.cdx.json"
     write_sbom(sbom, runtime)
-    if is_slim:
-        node = {path: f for path, f in node.items() if not (ONNX.match(path) or EC2.match(path))}
     name = f"hedgerow-{VERSION}-{MACHINE}" + ("-slim" if is_slim else "")
     archives = [] if IS_WINDOWS else [write_archive(output, name, node | runtime)]
 
@@ -307,7 +307,7 @@ parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("output", type=Path)
 parser.add_argument("client", type=Path, help="the wheel of clients/python")
 parser.add_argument("--runtime", type=Path, help="a Java runtime to take instead of linking one")
-parser.add_argument("--slim", action="store_true", help="an archive without the optional modules")
+parser.add_argument("--slim", action="store_true", help="leave the optional modules out")
 given = parser.parse_args()
 with tempfile.TemporaryDirectory(prefix="package.", dir=given.output.absolute()) as folder:
     main(Path(folder), given.output, given.client, given.runtime, given.slim)

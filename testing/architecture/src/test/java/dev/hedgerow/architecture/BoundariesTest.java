@@ -119,7 +119,7 @@ final class BoundariesTest {
 
     /** The store, its logs and copies, and the few small files and libraries that a start needs. */
     private static final String OF_THE_STORE =
-            "Backups|StoreFolder|LogFile|WalTailCheck|ClusterRecovery|StoreCopies|CommitMark|VoteFile|CellBackup|RocksLibrary|NativeLibraries|DurableFiles|FolderLock|NodeFiles|KeptPorts|Logs";
+            "Backups|Platform|LogFile|WalTailCheck|ClusterRecovery|StoreCopies|CommitMark|VoteFile|CellBackup|RocksLibrary|NativeLibraries|DurableFiles|FolderLock|NodeFiles|KeptPorts|Logs";
 
     /** These only read, or write outside every data directory. */
     private static final String ELSEWHERE =

@@ -108,26 +108,7 @@ final class PolicyTest {
         var random = new SplittableRandom(seed);
         var _ = server.addCell("east").openBolt(BoltLimits.DEFAULT);
         String mia = user("mia", "staff");
-        String agent = provider.ofAgent("mia", "graphs:propose", "staff");
-        server.policy("rules:\n- {id: all, user: mia, graphs: ['*'], actions: [write]}");
-        for (String graph : List.of("a1", "a2", "b")) {
-            post(
-                    server.token(),
-                    "",
-                    "name",
-                    graph,
-                    "placement",
-                    graph.equals("a2") ? Map.of("cell", "east") : Map.of());
-            post(server.token(), "/%s/branches".formatted(graph), "name", "mia/x");
-            // Whatever the policy says, an agent writes only to branches of its own.
-            assertThat(
-                            server.tool(
-                                            agent,
-                                            "start_branch",
-                                            Map.of("graph", graph, "name", "agent/mia/x"))
-                                    .body())
-                    .doesNotContain("\"code\"");
-        }
+        createGraphsWithBranches();
         protect("b", 0);
         int port = server.openBolt(BoltLimits.DEFAULT);
         Driver bolt = drivers.connect(port, "", mia);
@@ -183,6 +164,29 @@ final class PolicyTest {
                     .containsOnly(allowed);
         }
         assertThat(outcomes).hasSize(2);
+    }
+
+    private void createGraphsWithBranches() {
+        String agent = provider.ofAgent("mia", "graphs:propose", "staff");
+        server.policy("rules:\n- {id: all, user: mia, graphs: ['*'], actions: [write]}");
+        for (String graph : List.of("a1", "a2", "b")) {
+            post(
+                    server.token(),
+                    "",
+                    "name",
+                    graph,
+                    "placement",
+                    graph.equals("a2") ? Map.of("cell", "east") : Map.of());
+            post(server.token(), "/%s/branches".formatted(graph), "name", "mia/x");
+            // Whatever the policy says, an agent writes only to branches of its own.
+            assertThat(
+                            server.tool(
+                                            agent,
+                                            "start_branch",
+                                            Map.of("graph", graph, "name", "agent/mia/x"))
+                                    .body())
+                    .doesNotContain("\"code\"");
+        }
     }
 
     /** Whether each way to do something has passed the check of rights. */
