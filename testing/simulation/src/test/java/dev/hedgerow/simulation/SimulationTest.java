@@ -179,4 +179,10 @@ final class SimulationTest {
     void keptNodeDoesNotCountAsUpdated() {
         assertThat(Scenarios.play(new GraphScenario(), 916_264_347).acknowledged()).isPositive();
     }
+
+    /** With this seed, only the log of a third branch shows that a merge brings commits. */
+    @Test
+    void emptyMergeIsNotUpToDate() {
+        assertThat(Scenarios.play(new GraphScenario(), 888_832_057).acknowledged()).isPositive();
+    }
 }

@@ -226,7 +226,8 @@ public final class MergeBase {
         }
         boolean compares = hasSettled(since);
         var logs = new TreeMap<>(beyond(since));
-        if (compares && best.size() == 1) {
+        // Without a difference, only the logs tell an empty merge from one that is up to date.
+        if (compares && best.size() == 1 && !eachDifferent(_ -> false)) {
             // The comparison finds what came from third branches, as it must once they are dropped.
             // Their logs repeat a row for each merge that has passed it on.
             logs.keySet()
