@@ -190,7 +190,7 @@ public final class Platform {
         }
     }
 
-    /** Whether {@link #restrict} would take nobody's access to the directory. */
+    /** Whether the mode or ACL of the directory grants access only to its user. */
     static boolean isRestricted(Path folder) throws IOException {
         if (!IS_WINDOWS) {
             return mode(true).containsAll(Files.getPosixFilePermissions(folder));

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * machine must not read.
  */
 public final class PrivateFolders {
-
     /** The files that Git's users and macOS put into folders that are otherwise empty. */
     public static final Set<String> PLACEHOLDERS = Set.of(".gitkeep", ".gitignore", ".DS_Store");
 

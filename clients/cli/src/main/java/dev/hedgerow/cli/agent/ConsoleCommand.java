@@ -125,7 +125,6 @@ public final class ConsoleCommand {
      * Jupyter. That link has its own code, so the printed one stays valid.
      */
     private void browse(ManagedNode node, String page) {
-
         Optional<String> browser =
                 session.variable("BROWSER")
                         .or(() ->

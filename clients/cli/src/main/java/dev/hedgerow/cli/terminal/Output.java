@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * remembers why a write failed; {@link PrintStream} does not.
  */
 public final class Output extends PrintStream {
-
     private final Sink sink;
 
     private Output(Sink sink) {

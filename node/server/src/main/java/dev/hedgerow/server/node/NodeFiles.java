@@ -30,7 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
  * .hedgerow/nodes} of the home folder contains its address, so that commands find it.
  */
 public final class NodeFiles {
-
     /** All files and folders that a node creates in its data folder. */
     private static final Set<String> OWN =
             Set.of(
