@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Client for a node. Calls block. It is thread-safe. */
-public final class HedgerowClient {
+public final class HedgerowClient implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Transport transport;
@@ -136,5 +136,15 @@ public final class HedgerowClient {
     public HedgerowClient withTokens(Supplier<String> current) {
         transport.useTokens(current);
         return this;
+    }
+
+    /**
+     * Ends the connections and threads of this client. Calls that run fail, and later ones get
+     * WRONG_STATE. Without this, HotSpot waits 300 ms at its exit for the selector thread, which is
+     * in native code.
+     */
+    @Override
+    public void close() {
+        transport.close();
     }
 }

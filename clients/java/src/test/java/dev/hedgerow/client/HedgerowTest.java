@@ -84,6 +84,16 @@ class HedgerowTest {
     }
 
     @Test
+    void closedClientSendsNothingAndDoesNotRetry() {
+        node.close();
+
+        assertThatThrownBy(() -> node.graph("flights").mutate("main", List.of(), Optional.empty()))
+                .isInstanceOf(ClientException.class)
+                .hasMessageContaining("The client is closed");
+        assertThat(fakeNode.calls).isEmpty();
+    }
+
+    @Test
     void lostConnectionRepeatsTheWriteWithTheSameKey() {
         fakeNode.then(200, JSON, WRITTEN).then(0, JSON, "").then(200, JSON, WRITTEN);
         List<Row> rows = List.of(Row.delete("Airport", Map.of("iata", "ABE")));

@@ -296,7 +296,11 @@ public final class Session {
         return Platform.home(environment);
     }
 
+    /** Closes the client, and ends the hold of {@code --open}. */
     public void release() {
+        if (node != null) {
+            node.close();
+        }
         if (managed != null) {
             managed.close();
         }

@@ -68,6 +68,7 @@ public final class Transport {
     private final HealthChecks healthChecks;
     private volatile Optional<Supplier<String>> tokens = Optional.empty();
     private volatile boolean reached;
+    private volatile boolean isClosed;
 
     /** The index of the URL that answered last. */
     private volatile int current;
@@ -108,6 +109,12 @@ public final class Transport {
 
     public Address address() {
         return address;
+    }
+
+    /** Ends the connections and threads. A call that runs is not repeated. */
+    public void close() {
+        isClosed = true;
+        http.shutdownNow();
     }
 
     /** Sends a request, which has a new idempotency key unless it is a GET. */
@@ -208,6 +215,12 @@ public final class Transport {
         ClientException unknown = null;
         Duration pause = FIRST_PAUSE;
         for (int tried = 1; ; tried++) {
+            if (isClosed) {
+                throw unknown != null
+                        ? unknown
+                        : ClientException.local(
+                                Failure.WRONG_STATE, "The client is closed: connect again");
+            }
             ClientException failure;
             int node = current;
             URI url = nodes.apply(node);
