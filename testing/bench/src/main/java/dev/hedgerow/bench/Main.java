@@ -7,6 +7,7 @@ import dev.hedgerow.bench.fleet.BuildsBench;
 import dev.hedgerow.bench.fleet.ForwardBench;
 import dev.hedgerow.bench.fleet.ManyGraphsBench;
 import dev.hedgerow.bench.ladybug.LadybugBench;
+import dev.hedgerow.bench.ladybug.LibraryBench;
 import dev.hedgerow.bench.ldbc.LdbcBench;
 import dev.hedgerow.bench.tables.ScanBench;
 import dev.hedgerow.bench.tables.TableTarget;
@@ -91,6 +92,7 @@ public final class Main {
                                         .filter(arg ->
                                                 arg.matches("--(only|scale|effort|rounds)=.*"))
                                         .toList()),
+                        new LibraryBench(option(args, "--python=")),
                         new HttpBench(),
                         new BuildsBench(option(args, "--before=").map(Path::of)),
                         new ForwardBench(),
