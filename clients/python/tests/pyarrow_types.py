@@ -322,7 +322,7 @@ def main(data: str) -> None:
             marks = (f"{mark:{len(title)}}" for mark, title in zip(row, titles, strict=True))
             lines.append(f"{name:15}{these:4}{' '.join(marks)}".rstrip())
     assert lines == TABLE.strip().splitlines(), "the table is now\n" + "\n".join(lines)
-    guide = (Path(__file__).parents[3] / "docs/how-to/data/loading-files.md").read_text()
+    guide = (Path(__file__).parents[3] / "docs/reference/imports.md").read_text()
     for title, _ in CONVERSIONS.values():
         assert f"| {title} |" in guide, f"the guide does not name the conversion '{title}'"
 

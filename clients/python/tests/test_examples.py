@@ -1,4 +1,4 @@
-"""The examples of the README and the notebook, as a reader would run them."""
+"""The examples of the documents and the notebook, as a reader would run them."""
 
 from __future__ import annotations
 
@@ -10,29 +10,30 @@ from typing import Any
 
 import pandas
 import pytest
-from conftest import FLIGHTS, ROOT
+from conftest import DISTRIBUTION, FLIGHTS, ROOT
 
 import hedgerow
 
 pytestmark = pytest.mark.long
 
 
-def _run(page: Path) -> int:
-    """Runs the examples of a page, and returns their number."""
+def _run(page: Path, names: dict[str, Any]) -> int:
+    """Runs the examples of a page with these variables, and returns their number."""
     flags = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE
     # doctest would take the end of a fenced block for output
     text = page.read_text("utf-8").replace("\n```\n", "\n\n")
     examples = doctest.DocTestParser().get_doctest(text, {}, page.name, str(page), 0)
-    failed, tried = doctest.DocTestRunner(optionflags=flags).run(examples)
+    examples.globs = names
+    failed, tried = doctest.DocTestRunner(optionflags=flags).run(examples, clear_globs=False)
     assert failed == 0
     return tried
 
 
-def test_readme() -> None:
-    assert _run(Path(__file__).parents[1] / "README.md") > 15
-
-
-def test_page_about_python(db: hedgerow.Client) -> None:
+def test_guide_and_its_reference(
+    db: hedgerow.Client, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("HEDGEROW_DISTRIBUTION", str(DISTRIBUTION))
     flights = db.create_graph("flights", FLIGHTS / "flights.pg")
     routes = pandas.read_csv(FLIGHTS / "flights-airport.csv")
     flights.load(
@@ -40,7 +41,9 @@ def test_page_about_python(db: hedgerow.Client) -> None:
         {"Route": routes.set_axis(["from", "to", "flights"], axis=1)},
     )
 
-    assert _run(ROOT / "docs/how-to/clients/python.md") == 3
+    names: dict[str, Any] = {}
+    assert _run(ROOT / "docs/how-to/clients/python.md", names) > 20
+    assert _run(ROOT / "docs/reference/python-client.md", names) > 40
 
 
 def test_notebook(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,4 +1,4 @@
-"""Like `_managed`, this imports little, so that a node starts before the client is loaded."""
+"""Like `_managed`, this imports little, so that a server starts before the client is loaded."""
 
 from __future__ import annotations
 
@@ -20,19 +20,19 @@ def open(
 ) -> hedgerow.LocalClient:
     """Opens the database in a directory, and creates it if the directory is new or empty.
 
-    This starts a node on loopback, or joins the one that another process has started. It ends with
-    the last process that has it open, and is started again after a crash.
+    This starts a server on loopback, or joins the one that another process has started. It ends
+    with the last process that has it open, and is started again after a crash.
 
     Args:
         directory: Without it, a temporary one, which :meth:`LocalClient.close` deletes.
-        settings: ``heap="4g"``, and the settings of a node with ``_`` for ``-``, such as
+        settings: ``heap="4g"``, and the settings of a server with ``_`` for ``-``, such as
             ``csv_folders=["data"]``. ``HEDGEROW_*`` and ``hedgerow.properties`` do not apply.
 
     Raises:
         InvalidRequestError: It is a file, or a directory of something else.
         AccessError: You may not use the directory.
-        ConflictError: Its node runs with other settings, or a server or a Java program has it.
-        NodeError: The node did not start. The message has its reason.
+        ConflictError: Its server runs with other settings, or a server or a Java program has it.
+        NodeError: The server did not start. The message has its reason.
     """
     texts = {name.replace("_", "-"): _text(name, value) for name, value in settings.items()}
     if fixed := sorted(texts.keys() & {"bind", "config", "data"}):
@@ -52,7 +52,7 @@ def open(
 
 
 def _text(name: str, value: Setting) -> str:
-    """Paths become absolute, because another process may restart the node."""
+    """Paths become absolute, because another process may restart the server."""
     if isinstance(value, (int, float)):
         return str(value).lower()
     if isinstance(value, str) and name.endswith(

@@ -1,4 +1,4 @@
-"""The connection to a node or cluster."""
+"""The connection to a server or cluster."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ def _files_in(given: Path) -> list[Path]:
 
 
 class Client:
-    """A connection to a node, or to all nodes of a cluster. Thread-safe.
+    """A connection to a server, or to all servers of a cluster. Thread-safe.
 
     :func:`connect` makes it. Close it with :meth:`close` or a ``with`` statement.
     """
@@ -86,7 +86,7 @@ class Client:
 
     @property
     def urls(self) -> tuple[str, ...]:
-        """The addresses of the nodes."""
+        """The addresses of the servers."""
         return self._transport.address.urls
 
     def __repr__(self) -> str:
@@ -189,7 +189,7 @@ class Client:
             schema: The path of a ``.pg`` file, or a text in the schema language. Without it
                 the graph is open: it takes any labels and properties.
             tier: In a fleet, the tier of its cell.
-            zone: A zone in which its cell has a node.
+            zone: A zone in which its cell has a server.
             cell: Its cell.
             parent: A graph with which it stays in one cell.
             exist_ok: Returns a graph of this name as it is, unless it differs from ``schema``.
@@ -224,7 +224,7 @@ class Client:
     ) -> Import:
         """Makes a graph of frames without a schema, as ``hedgerow import`` does of files.
 
-        The node infers types, keys and relationships from the names of the frames and from their
+        The server infers types, keys and relationships from the names of the frames and from their
         values. If the graph exists, the rows go to a new branch with a review.
 
         Args:
@@ -444,7 +444,7 @@ class Client:
     ) -> Any:
         """Sends any request of the REST API, such as ``request("GET", "/v1/cluster")``.
 
-        The node describes them in ``/openapi.yaml``. Returns the JSON of the response.
+        The server describes them in ``/openapi.yaml``. Returns the JSON of the response.
         """
         if method.upper() != "GET":
             key = key or new_key()
@@ -475,22 +475,22 @@ def connect(
     ca: str | os.PathLike[str] | None = None,
     retry_seconds: float = 10.0,
 ) -> Client:
-    """Connects to a node, or to a cluster, and checks the token.
+    """Connects to a server, or to a cluster, and checks the token.
 
-    Without arguments, it finds the node like the command line does: from ``HEDGEROW_URL`` and
-    ``HEDGEROW_TOKEN``, else that of :func:`login`, else the node that runs on this machine, with
+    Without arguments, it finds the server like the command line does: from ``HEDGEROW_URL`` and
+    ``HEDGEROW_TOKEN``, else that of :func:`login`, else the server that runs on this machine, with
     the token in its data folder.
 
     Args:
         url: The address, such as ``http://127.0.0.1:7420``. For a cluster, several addresses.
         token: The access token or a JWT, or a function that gives one for each request.
-        data: The data folder of a node on this machine.
-        ca: A PEM file with the authority that signed the certificates of the nodes. Else
-            ``HEDGEROW_CA``, else public authorities. Nodes on this machine need none.
+        data: The data folder of a server on this machine.
+        ca: A PEM file with the authority that signed the certificates of the servers. Else
+            ``HEDGEROW_CA``, else public authorities. Servers on this machine need none.
         retry_seconds: How long a call is repeated after a lost connection. 0 does not repeat.
 
     Raises:
-        UnavailableError: No node answers.
+        UnavailableError: No server answers.
         AccessError: The token is missing or not valid.
     """
     transport = Transport(find(url, token, data, ca), retry_seconds)

@@ -109,7 +109,7 @@ class AccessError(HedgerowError):
 
 
 class UnavailableError(HedgerowError):
-    """The node cannot be reached or cannot answer now."""
+    """The server cannot be reached or cannot answer now."""
 
 
 class CancelledError(HedgerowError):
@@ -117,7 +117,7 @@ class CancelledError(HedgerowError):
 
 
 class NodeError(HedgerowError):
-    """An unexpected error in the node. Its log has the details."""
+    """An unexpected error in the server. Its log has the details."""
 
 
 #: Classes by code, then by HTTP status.
@@ -142,7 +142,7 @@ _UNKNOWN = frozenset({"outcome_unknown", "unavailable", "deadline_exceeded", "in
 
 
 def error_of(problem: Mapping[str, Any], *, write: bool, key: str | None) -> HedgerowError:
-    """The exception for a problem document of the node."""
+    """The exception for a problem document of the server."""
     code = str(problem.get("code", "internal"))
     status = int(problem.get("status", 500))
     context = problem.get("context") or {}

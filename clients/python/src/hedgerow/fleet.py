@@ -22,7 +22,7 @@ class Fleet:
         return [build(Cell, each) for each in self._get("cells")["cells"]]
 
     def create_cell(self, name: str, *, tier: str | None = None) -> Cell:
-        """Adds a cell. Its first node starts with the ``token`` as ``--cell-token``."""
+        """Adds a cell. Its first server starts with the ``token`` as ``--cell-token``."""
         return build(Cell, self._write("POST", "cells", body=_body(name=name, tier=tier)))
 
     def graphs_in(self, cell: str) -> list[Placement]:
@@ -114,7 +114,7 @@ class Fleet:
         return str(self._write("POST", "tenants", name, "tokens")["token"])
 
     def cluster(self) -> Cluster:
-        """The cluster of the node that this client is connected to."""
+        """The cluster of the server that this client is connected to."""
         return build(Cluster, self._get("cluster"))
 
     def upgrade_cluster(self) -> Cluster:

@@ -64,7 +64,7 @@ class _QueryBody:
 
 
 class Graph:
-    """One graph of a node. ``at`` is a view: a branch, the id of a commit, or a time.
+    """One graph of a server. ``at`` is a view: a branch, the id of a commit, or a time.
 
     Every method that writes makes one commit or changes nothing. It accepts a ``key``: a repeated
     call with the same key gets the first result. Without one, each call has its own key.
@@ -133,7 +133,7 @@ class Graph:
         Args:
             at: The branch.
             message: The message of the commit.
-            lease: So many seconds after this process has died or frozen, the node rolls it back.
+            lease: So many seconds after this process has died or frozen, the server rolls it back.
                 At most 300. A thread renews it.
         """
         return Transaction(self._transport, self.name, at, message, lease)
@@ -149,7 +149,7 @@ class Graph:
     ) -> T:
         """Calls a function with a :meth:`transaction`, commits, and returns its result.
 
-        After a conflict, a restart of the node, or while a large load locks the branch, it calls
+        After a conflict, a restart of the server, or while a large load locks the branch, it calls
         the function again, for at most ``retry_seconds``. So the function should change nothing but
         the graph. An unknown outcome is raised, and never repeated.
         """
@@ -244,7 +244,7 @@ class Graph:
         at: View = "main",
         timeout: float | None = None,
     ) -> ResultStream:
-        """Runs a query, and returns its rows while the node computes them.
+        """Runs a query, and returns its rows while the server computes them.
 
         The result can be larger than the memory. Use it in a ``with`` statement.
         """
@@ -607,7 +607,7 @@ class Graph:
         format: Literal["parquet", "csv"] = "parquet",
         key: str | None = None,
     ) -> Operation:
-        """Lets the node write a view to ``s3://BUCKET/PREFIX`` or a directory of its machine."""
+        """Lets the server write a view to ``s3://BUCKET/PREFIX`` or a directory of its machine."""
         body = {"to": to, "at": view(at), "format": format}
         return operation_of(self._transport, self._post("export", body, key))
 

@@ -23,7 +23,7 @@ _OPEN: set[LocalClient] = set()
 
 
 class LocalClient(Client):
-    """A :class:`Client` that holds the node of a directory. :func:`open` makes it."""
+    """A :class:`Client` that holds the server of a directory. :func:`open` makes it."""
 
     def __init__(self, node: ManagedNode, is_temporary: bool) -> None:
         super().__init__(Transport(node.address(), 10.0, node.address))
@@ -84,7 +84,7 @@ class LocalClient(Client):
         return link
 
     def close(self) -> None:
-        """Ends the hold. The last holder returns when the node has exited."""
+        """Ends the hold. The last holder returns when the server has exited."""
         _OPEN.discard(self)
         try:
             with suppress(HedgerowError):

@@ -54,7 +54,7 @@ class AgentTokens:
             return secret
 
     def revoke(self) -> None:
-        """Revokes all of them, if the node still allows that."""
+        """Revokes all of them, if the server still allows that."""
         with self._lock, suppress(HedgerowError):
             self._current.clear()
             while self._ids:

@@ -352,7 +352,7 @@ class Review:
     #: ``open``, ``returned``, ``merged`` or ``closed``
     state: Literal["open", "returned", "merged", "closed"]
     #: What the merge would do now, with the stored decisions. Absent if the review has ended, while
-    #: the node is too busy, and in lists.
+    #: the server is too busy, and in lists.
     effect: ReviewEffect | None = None
     #: The last time that a reviewer gave it back to its author
     returned: ReviewReturn | None = None
@@ -650,9 +650,9 @@ class ArchivedBackup:
 
 @dataclass(frozen=True, slots=True)
 class ArchiveStatus:
-    """What a node can read of the archives of its cell."""
+    """What a server can read of the archives of its cell."""
 
-    #: The ids of the node's keys; the first one writes
+    #: The ids of the server's keys; the first one writes
     keys: tuple[str, ...]
     #: Those of the cell's hibernated graphs and backups, and of the backups of its graphs
     needed_keys: tuple[str, ...]
@@ -669,7 +669,7 @@ class ArchiveStatus:
 
 @dataclass(frozen=True, slots=True)
 class GraphStorage:
-    """The retention of a graph, and its size on the node that answers. The sizes of a large graph
+    """The retention of a graph, and its size on the server that answers. The sizes of a large graph
     can be some minutes old.
     """
 

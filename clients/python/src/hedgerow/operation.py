@@ -1,4 +1,4 @@
-"""Durable operations of the node."""
+"""Durable operations of the server."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class OperationError(HedgerowError):
 
 @dataclass(frozen=True)
 class Operation:
-    """Background work of the node, which continues after a restart.
+    """Background work of the server, which continues after a restart.
 
     The object is a snapshot. :meth:`wait` and :meth:`refresh` return newer ones.
     """
@@ -115,7 +115,7 @@ class Operation:
 
 
 def operation_of(transport: Transport, json: Any) -> Operation:
-    """The operation for the JSON of the node."""
+    """The operation for the JSON of the server."""
     return replace(build(Operation, json), _transport=transport)
 
 

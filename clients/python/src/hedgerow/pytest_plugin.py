@@ -1,4 +1,4 @@
-"""Fixtures for pytest, which finds them by itself. All tests of a process share one node.
+"""Fixtures for pytest, which finds them by itself. All tests of a process share one server.
 
 To change a fixture, define one with its name in ``conftest.py``.
 """

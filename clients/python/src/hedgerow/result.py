@@ -86,7 +86,7 @@ class Result(Sequence[Row]):
         counts: The rows that the query changed, by type. Empty if it only read.
         replayed: Whether an earlier call with the same key made the changes. Then there are no
             rows.
-        milliseconds: The time that the node needed.
+        milliseconds: The time that the server needed.
         warnings: About names that an open graph lacks, and what a schema makes impossible.
     """
 
@@ -209,7 +209,7 @@ class Result(Sequence[Row]):
 
 
 class ResultStream(Iterator[Row]):
-    """The rows of a query, read while the node computes them. Memory stays bounded.
+    """The rows of a query, read while the server computes them. Memory stays bounded.
 
     Use it in a ``with`` statement, which ends the query if it is left early. Not thread-safe.
 

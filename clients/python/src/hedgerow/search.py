@@ -75,7 +75,7 @@ def _passage(json: Mapping[str, Any]) -> Passage:
     units = json["text"].encode("utf-16-le", "surrogatepass")
 
     def index(offset: int) -> int:
-        """The node counts UTF-16 units, and Python code points."""
+        """The server counts UTF-16 units, and Python code points."""
         return len(units[: 2 * offset].decode("utf-16-le", "surrogatepass"))
 
     matches = tuple((index(start), index(end)) for start, end in json["matches"])

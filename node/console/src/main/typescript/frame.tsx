@@ -1,37 +1,32 @@
 /** What surrounds every view: the side bar with the places, and the bar with the search. */
 import { type ReactNode, useEffect, useState } from "react";
 import {
-    Activity,
     ChevronsUpDown,
     Database,
     GitBranch,
-    Gauge,
     GitPullRequestArrow,
     History,
     House,
-    KeyRound,
-    ScrollText,
     LogOut,
     Menu,
     Monitor,
     Moon,
     Search,
-    Server,
     Sun,
     SquareTerminal,
     Table2,
-    Table,
     Workflow,
 } from "lucide-react";
 import type { Self } from "./base/api";
 import { useConnection } from "./base/connection";
-import { client, useGraphs, useOperations, useCaller } from "./base/data";
+import { client, useGraphs, useOperations } from "./base/data";
 import { ago } from "./base/format";
 import { Link } from "./base/parts";
 import { PickerButton } from "./base/picker";
 import { type Place, go } from "./base/place";
 import { type Theme, setTheme, useTheme } from "./base/theme";
 import { Logo } from "./logo";
+import { useServerPlaces } from "./operate/places";
 import { openFind } from "./overlays";
 import { useReviews } from "./reviews/data";
 import { signOut } from "./session";
@@ -51,14 +46,13 @@ function OpenReviews({ graph, current }: { graph: string; current: boolean }) {
 const isAt = (place: Place, to: Place): boolean =>
     to.view === place.view || (to.view === "tables" && place.view === "table");
 
-/** Where the side bar leads, for the open graph or for the node. */
+/** Where the side bar leads, for the open graph or for the whole database. */
 function Places({ place }: { place: Place }) {
     const operations = useOperations(OPERATIONS);
     const running = operations.data?.operations.filter((each) => !each.endedAt).length ?? 0;
-    const caller = useCaller().data;
-    const operates = !caller?.user || caller.right === "administer";
+    const serverPlaces = useServerPlaces();
     const item = (to: Place, icon: ReactNode, text: string, hint = "") => (
-        <Link to={to} aria-current={isAt(place, to) ? "page" : undefined}>
+        <Link key={to.view} to={to} aria-current={isAt(place, to) ? "page" : undefined}>
             {icon}
             {text}
             {hint && <span className="hint">{hint}</span>}
@@ -80,14 +74,11 @@ function Places({ place }: { place: Place }) {
                     {item({ view: "history", graph }, <History />, "History")}
                 </>
             )}
-            <p>Node</p>
+            <p>Database</p>
             {item({ view: "graphs" }, <Database />, "Graphs")}
-            {item({ view: "operations" }, <Activity />, "Operations", running ? `${running} running` : "")}
-            {item({ view: "queries" }, <Gauge />, "Query statistics")}
-            {operates && item({ view: "fleet" }, <Server />, "Fleet")}
-            {operates && item({ view: "tables" }, <Table />, "Tables")}
-            {item({ view: "access" }, <KeyRound />, "Access")}
-            {operates && item({ view: "audit" }, <ScrollText />, "Audit log")}
+            {serverPlaces.map(({ view, icon, text }) =>
+                item({ view }, icon, text, view === "operations" && running ? `${running} running` : ""),
+            )}
         </>
     );
 }
@@ -141,7 +132,7 @@ function Foot({ caller }: { caller: Self }) {
             <span
                 className={lostAt === null ? "live" : "live lost"}
                 role="status"
-                title={lostAt === null ? "The node answers" : "The node does not answer"}
+                title={lostAt === null ? "The server answers" : "The server does not answer"}
             />
             <button
                 type="button"
@@ -165,7 +156,7 @@ function Foot({ caller }: { caller: Self }) {
     );
 }
 
-/** The age of the data while the node does not answer. */
+/** The age of the data while the server does not answer. */
 function Lost() {
     const { lostAt } = useConnection();
     const [, tick] = useState(0);
@@ -185,7 +176,7 @@ function Lost() {
     );
     return (
         <p className="lost-bar" role="alert">
-            The node does not answer. This page shows its data of {ago(new Date(newest || lostAt).toISOString())}, and
+            The server does not answer. This page shows its data of {ago(new Date(newest || lostAt).toISOString())}, and
             continues when it answers.
         </p>
     );

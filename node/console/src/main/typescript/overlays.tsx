@@ -1,24 +1,18 @@
 /** What opens above every view: the search for places, nodes and actions, and the list of keys. */
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import {
-    Activity,
     Database,
     FileUp,
     GitBranch,
-    Gauge,
     GitPullRequestArrow,
     History,
     House,
-    KeyRound,
-    ScrollText,
     Keyboard,
     Link2,
     LogOut,
-    Server,
     SquareTerminal,
     SunMoon,
     Table2,
-    Table,
     Workflow,
 } from "lucide-react";
 import type { GraphQuery, Schema } from "./base/api";
@@ -29,6 +23,7 @@ import { type Place, go } from "./base/place";
 import { setTheme, useTheme } from "./base/theme";
 import { caption, hue, keyText } from "./base/values";
 import { Dialog } from "./dialog";
+import { useServerPlaces } from "./operate/places";
 import { RunStored } from "./query/stored";
 import { type FoundNode, findNodes } from "./query/find";
 import { Highlighted, type Match, searchNodes } from "./query/search";
@@ -63,17 +58,6 @@ function placesOf(graph: string): Choice[] {
         place({ view: "history", graph }, "History", <History />),
     ];
 }
-
-const nodePlaces: Choice[] = (
-    [
-        ["operations", "Operations", <Activity />],
-        ["queries", "Slow queries", <Gauge />],
-        ["fleet", "Fleet", <Server />],
-        ["tables", "Tables", <Table />],
-        ["access", "Access", <KeyRound />],
-        ["audit", "Audit log", <ScrollText />],
-    ] as const
-).map(([view, text, icon]) => ({ id: view, text, icon, group: "Node", run: () => go({ view }) }));
 
 function nodeChoices(graph: string, schema: Schema, nodes: FoundNode[]): Choice[] {
     return nodes.map(({ text, node }) => ({
@@ -161,6 +145,7 @@ function Find({
     openKeys: () => void;
     openStored: (stored: { graph: string; query: GraphQuery }) => void;
 }) {
+    const serverPlaces = useServerPlaces();
     const graph = ("graph" in place && place.graph) || "";
     const [text, setText] = useState("");
     const graphs = useGraphs().data?.graphs ?? [];
@@ -200,7 +185,13 @@ function Find({
                 run: () => go({ view: "graph", graph: each.name }),
             })),
         { id: "all", text: "All graphs", icon: <Database />, group: "Node", run: () => go({ view: "graphs" }) },
-        ...nodePlaces,
+        ...serverPlaces.map(({ view, text, icon }) => ({
+            id: view,
+            text,
+            icon,
+            group: "Database",
+            run: () => go({ view }),
+        })),
         {
             id: "import",
             text: "Import files",

@@ -62,7 +62,7 @@ await step("two tabs go on after a restart of their node, and nothing typed is l
 
     await control("kill 0");
     await page.keyboard.press("Control+Enter");
-    await page.getByText("The node does not answer").first().waitFor();
+    await page.getByText("The server does not answer").first().waitFor();
     await control("start 0");
     await write("B", "After the restart");
 

@@ -249,6 +249,21 @@ await step("a result of a million rows keeps the page small and ends its query",
 });
 
 await dataSteps();
+await step("fleet, tables and audit log are offered only once they are in use", async () => {
+    const places = page.getByRole("navigation").getByRole("link", { name: /^(Fleet|Tables|Audit log)$/ });
+    const expect = async (...names) => {
+        await page.goto(link("/access"));
+        await places.filter({ hasText: names.at(-1) }).waitFor();
+        await page.getByRole("heading", { name: /^Access keys/ }).waitFor();
+        assert.deepEqual(await places.allTextContents(), names);
+    };
+    assert.deepEqual(await places.allTextContents(), []);
+    await api("POST", "/v1/keys", { name: "shop" });
+    await expect("Tables");
+    await api("POST", "/v1/users", { name: "ida", password: "a long password" });
+    await expect("Tables", "Audit log");
+});
+
 await step("a token is shown once, and revoked", async () => {
     await page.goto(link("/access"));
     await page.getByRole("button", { name: "Create a token" }).click();

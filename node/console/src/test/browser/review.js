@@ -165,7 +165,7 @@ await step("eight tabs see a commit at once", async () => {
     await page.getByRole("button", { name: "Show them" }).click();
 });
 
-await step("nothing typed is lost while the node does not answer", async () => {
+await step("nothing typed is lost while the server does not answer", async () => {
     await page.getByRole("button", { name: "Send back" }).click();
     await page.getByLabel(/What should agent change/).fill("Call Nordform");
     await context.setOffline(true);

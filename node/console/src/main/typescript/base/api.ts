@@ -23,7 +23,7 @@ export interface AccessPolicy {
     text: string;
     /** Of an application or its preview: the rules and groups that differ */
     changes?: string[];
-    /** Nodes that did not confirm it. It holds for them after `registry-grace` at the latest. */
+    /** Servers that did not confirm it. It holds for them after `registry-grace` at the latest. */
     unconfirmed?: string[];
 }
 
@@ -73,11 +73,11 @@ export interface ApproveReview {
     ifDecisions?: string;
 }
 
-/** What a node can read of the archives of its cell. */
+/** What a server can read of the archives of its cell. */
 export interface ArchiveStatus {
     /** Absent without the setting `archive-location` */
     location?: string;
-    /** The ids of the node's keys; the first one writes */
+    /** The ids of the server's keys; the first one writes */
     keys: string[];
     /** Those of the cell's hibernated graphs and backups, and of the backups of its graphs */
     neededKeys: string[];
@@ -108,7 +108,7 @@ export interface AuditEntry {
     cell: string;
     /** The name, or the id after the deletion of the user */
     user?: string;
-    /** The name of the token or agent, or of the rule or work of the node that has acted */
+    /** The name of the token or agent, or of the rule or work of the server that has acted */
     client?: string;
     /** Its id, or that of the session */
     token?: string;
@@ -137,7 +137,7 @@ export interface AuditPage {
     silentCells?: string[];
 }
 
-/** A backup on the node's machine, and the newest transaction in it. */
+/** A backup on the server's machine, and the newest transaction in it. */
 export interface Backup {
     folder: string;
     /** The newest transaction in the backup */
@@ -451,7 +451,7 @@ export interface ChangedUser {
     name: string;
     /** By which the audit log finds its entries, also after its deletion */
     id: string;
-    /** Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest. */
+    /** Servers that did not confirm the change. It holds for them after `registry-grace` at the latest. */
     unconfirmed?: string[];
 }
 
@@ -1097,7 +1097,7 @@ export interface GraphRules {
     captions: Record<string, string>;
 }
 
-/** The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old. */
+/** The retention of a graph, and its size on the server that answers. The sizes of a large graph can be some minutes old. */
 export interface GraphStorage {
     graph: string;
     /** How long a commit stays readable after the next one; absent for ever */
@@ -1122,7 +1122,7 @@ export interface Group {
     replicas: Replica[];
 }
 
-/** Whether the node is alive or accepts requests, and the checks that decide it. */
+/** Whether the server is alive or accepts requests, and the checks that decide it. */
 export interface Health {
     status: "alive" | "ready";
     checks?: HealthCheck[];
@@ -1156,7 +1156,7 @@ export interface ImportChoices {
     nulls?: string[];
     /** For numbers such as 1.605 that can be read both ways; by default, other values must show it */
     decimalMark?: "POINT" | "COMMA";
-    /** The number of files that the caller has sent. If the node has another number, as after a failover, the request fails with `not_found` */
+    /** The number of files that the caller has sent. If the server has another number, as after a failover, the request fails with `not_found` */
     sent?: number;
     /** For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The graph remembers it */
     by?: Record<string, string>;
@@ -1170,7 +1170,7 @@ export interface ImportEnded {
     ended: string;
 }
 
-/** A file that the node has received. */
+/** A file that the server has received. */
 export interface ImportFile {
     name: string;
     bytes: number;
@@ -1338,7 +1338,7 @@ export interface LoadImport {
     message?: string;
     /** A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs */
     on?: string;
-    /** With `on`: whether the node only reports the changes, and keeps the files */
+    /** With `on`: whether the server only reports the changes, and keeps the files */
     preview?: boolean;
 }
 
@@ -1649,7 +1649,7 @@ export interface NodeHistory {
     graph: string;
     branch: string;
     commits: NodeChange[];
-    /** Whether the node keeps all of its changes; older ones can be gone */
+    /** Whether the server keeps all of its changes; older ones can be gone */
     complete: boolean;
     /** The position of the next page, empty on the last one */
     next?: string;
@@ -2315,7 +2315,7 @@ export interface Review {
     state: "open" | "returned" | "merged" | "closed";
     /** The last time that a reviewer gave it back to its author */
     returned?: ReviewReturn;
-    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in lists. */
+    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the server is too busy, and in lists. */
     effect?: ReviewEffect;
     /** Who merged or closed it */
     endedBy?: string;
@@ -2434,7 +2434,7 @@ export interface RevokedKey {
 export interface RevokedToken {
     id: string;
     name: string;
-    /** Nodes that did not confirm the revocation. They refuse the token after `registry-grace` at the latest. */
+    /** Servers that did not confirm the revocation. They refuse the token after `registry-grace` at the latest. */
     unconfirmed?: string[];
 }
 
@@ -2730,7 +2730,7 @@ export interface SignInOptions {
     provider?: OidcClient;
 }
 
-/** The queries that a node has run since its start, by their text. */
+/** The queries that a server has run since its start, by their text. */
 export interface SlowQueries {
     queries: SlowQuery[];
     /** The position of the next page, empty on the last one */
@@ -2836,7 +2836,7 @@ export interface SourceTenant {
 
 /** What a source reads. */
 export interface SourceUpstream {
-    /** `postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the node */
+    /** `postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the server */
     address: string;
     /** Stored encrypted, and never returned */
     password?: string;
@@ -2855,9 +2855,9 @@ export interface Span {
     text: string;
 }
 
-/** An export that the node writes. */
+/** An export that the server writes. */
 export interface StartExport {
-    /** An empty directory of the node, or `s3://BUCKET/PREFIX`, that its operator has allowed */
+    /** An empty directory of the server, or `s3://BUCKET/PREFIX`, that its operator has allowed */
     to: string;
     /** A view; main by default */
     at?: string;
@@ -3065,7 +3065,7 @@ export interface UserPage {
     next?: string;
 }
 
-/** The versions of the node and its parts. */
+/** The versions of the server and its parts. */
 export interface Version {
     version: string;
     java: string;

@@ -11,7 +11,7 @@ export class Problem extends Error {
     readonly violations: Violation[];
 
     constructor(status: number, document: Partial<ProblemDocument>) {
-        super(document.detail ?? document.title ?? `The node answered with status ${status}`);
+        super(document.detail ?? document.title ?? `The server answered with status ${status}`);
         this.code = document.code ?? "";
         this.status = status;
         this.context = document.context ?? {};
@@ -22,7 +22,7 @@ export class Problem extends Error {
 /** The node did not answer: it is away, or the network is. */
 export class NoAnswer extends Error {
     constructor() {
-        super("The node does not answer.");
+        super("The server does not answer.");
     }
 }
 
@@ -120,7 +120,7 @@ export async function requestOnce<T>(path: string, body: unknown, onLost: () => 
         }
     }
     throw new Error(
-        "The node has not answered for ten minutes, so the outcome is not known. Load the page again later.",
+        "The server has not answered for ten minutes, so the outcome is not known. Load the page again later.",
     );
 }
 

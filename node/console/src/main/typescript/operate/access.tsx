@@ -8,6 +8,7 @@ import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { type Page as Next, useAction, usePages } from "./data";
+import { usePartsInUse } from "./places";
 import { DataTable, More } from "./table";
 import { Grants, Users } from "./users";
 
@@ -216,6 +217,7 @@ export function AccessView() {
     const tokens = usePages<Next & { tokens: Token[] }>(["tokens"], "/v1/tokens");
     const caller = useCaller().data;
     const administers = caller?.right === "administer";
+    const inUse = usePartsInUse();
     return (
         <Page title="Access">
             {caller?.grants && <Grants of={caller.grants} />}
@@ -251,8 +253,8 @@ export function AccessView() {
                 )}
             </Loaded>
             <More of={tokens}>More tokens</More>
-            {administers && <Users />}
-            {administers && <Keys />}
+            {inUse.users && <Users />}
+            {administers && inUse.tables && <Keys />}
         </Page>
     );
 }

@@ -141,7 +141,7 @@ export function QueriesView() {
         >
             <Running />
             <p className="lead">
-                What this node has run since its start. Queries that differ only in values count together;{" "}
+                What this server has run since its start. Queries that differ only in values count together;{" "}
                 <code>?</code> stands for a value.
             </p>
             <Loaded of={queries}>

@@ -347,7 +347,7 @@ export function MergeCard({
             )}
             {action.isLost && (
                 <p className="lost-answer" role="status">
-                    The connection broke before the answer. The page asks the node what happened, and nothing happens
+                    The connection broke before the answer. The page asks the server what happened, and nothing happens
                     twice.
                 </p>
             )}
@@ -363,7 +363,7 @@ export function NoEffectCard({ review }: { review: Review }) {
             <h2>
                 <GitMerge /> Merge into {review.into}
             </h2>
-            <Gate tone="changed" icon={<CircleAlert />} title="The node is too busy to compute the merge">
+            <Gate tone="changed" icon={<CircleAlert />} title="The server is too busy to compute the merge">
                 The page asks again.
             </Gate>
         </section>

@@ -6,7 +6,7 @@ export const EXAMPLE = "flights";
 const file = async (name: string): Promise<Blob> => {
     const response = await fetch(new URL(`./${name}`, import.meta.url));
     if (!response.ok) {
-        throw new Error(`The node has no file ${name}. Load the console again.`);
+        throw new Error(`The server has no file ${name}. Load the console again.`);
     }
     return response.blob();
 };

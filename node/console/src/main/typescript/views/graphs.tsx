@@ -166,7 +166,7 @@ export function GraphsView() {
                 {({ pages }) =>
                     isEmpty ? (
                         <>
-                            <p className="lead">This node has no graph yet. There are two ways to the first one.</p>
+                            <p className="lead">This server has no graph yet. There are two ways to the first one.</p>
                             <FirstGraph />
                         </>
                     ) : (

@@ -45,7 +45,7 @@ final class CommandReferenceTest {
                         # Commands
 
                         Every command of `hedgerow`, as `hedgerow help COMMAND` prints it. [Configuration](configuration.md) has the
-                        settings of `hedgerow up`, and [Operating a node](../how-to/operations/operating-a-node.md#exit-codes) the exit codes.
+                        settings of `hedgerow up`, and [The server](server.md#exit-codes) the exit codes.
 
                         ## Global options
 

@@ -45,7 +45,8 @@ class MainTest {
     void withoutArgumentsItExplainsItself() {
         assertThat(run()).isZero();
         assertThat(out())
-                .contains("Getting started:", "demo ", "up ", "hedgerow import", "--output")
+                .containsSubsequence(
+                        "Getting started:", "demo ", "up ", "hedgerow import", "--output")
                 .contains("load", "query", "merge");
         assertThat(err()).isEmpty();
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param version 0 before the first
  * @param text in YAML, as it was applied
  * @param changes of an application or its preview: the rules and groups that differ
- * @param unconfirmed nodes that did not confirm it. It holds for them after {@code registry-grace}
- *     at the latest.
+ * @param unconfirmed servers that did not confirm it. It holds for them after {@code
+ *     registry-grace} at the latest.
  */
 public record AccessPolicy(
         long version,

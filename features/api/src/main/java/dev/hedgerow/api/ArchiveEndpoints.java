@@ -64,7 +64,7 @@ public interface ArchiveEndpoints {
             Endpoint.post("/v1/graphs/{graph}/backup", OfGraph.class, Operation.class)
                     .withStatus(202);
 
-    /** Backs the cell of this node up to the archive location now, incrementally. */
+    /** Backs the cell of this server up to the archive location now, incrementally. */
     Endpoint<NoParameters, Operation> BACK_UP_CELL =
             Endpoint.post("/v1/backups", NoParameters.class, Operation.class)
                     .withStatus(202)
@@ -83,14 +83,14 @@ public interface ArchiveEndpoints {
 
     record CheckGraphBackupRequest(String graph, Graph.CheckBackup body) {}
 
-    /** The same check for a backup of this node's cell. */
+    /** The same check for a backup of this server's cell. */
     Endpoint<Graph.CheckBackup, Operation> CHECK_CELL_BACKUP =
             Endpoint.post("/v1/backups/check", Graph.CheckBackup.class, Operation.class)
                     .withStatus(202)
                     .at(Site.NODE);
 
     /**
-     * The archived backups of the graphs that have had a name, or else those of this node's cell.
+     * The archived backups of the graphs that have had a name, or else those of this server's cell.
      */
     Endpoint<ListBackupsRequest, Graph.ArchivedBackups> LIST_BACKUPS =
             Endpoint.get("/v1/backups", ListBackupsRequest.class, Graph.ArchivedBackups.class)
@@ -104,7 +104,8 @@ public interface ArchiveEndpoints {
     record ListBackupsRequest(Optional<String> graph) {}
 
     /**
-     * Creates a graph in this node's cell from a backup. It has a new id, and the same commit ids.
+     * Creates a graph in this server's cell from a backup. It has a new id, and the same commit
+     * ids.
      */
     Endpoint<Graph.RestoreBackup, Graph> RESTORE_BACKUP =
             Endpoint.post("/v1/restores", Graph.RestoreBackup.class, Graph.class)
@@ -112,8 +113,9 @@ public interface ArchiveEndpoints {
                     .at(Site.NODE);
 
     /**
-     * Reads the index of each hibernated graph of this node's cell, and the newest manifest of each
-     * series of backups, and looks for their objects in a listing. Lists the keys that they need.
+     * Reads the index of each hibernated graph of this server's cell, and the newest manifest of
+     * each series of backups, and looks for their objects in a listing. Lists the keys that they
+     * need.
      */
     Endpoint<NoParameters, NodeStatus.Archive> CHECK_ARCHIVE =
             Endpoint.get("/v1/archive", NoParameters.class, NodeStatus.Archive.class).at(Site.NODE);

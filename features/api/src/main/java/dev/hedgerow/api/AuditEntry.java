@@ -10,7 +10,7 @@ import java.util.Optional;
  * Who did what. It has no row, key, parameter, password or query text.
  *
  * @param user the name, or the id after the deletion of the user
- * @param client the name of the token or agent, or of the rule or work of the node that has acted
+ * @param client the name of the token or agent, or of the rule or work of the server that has acted
  * @param token its id, or that of the session
  * @param address of the client
  * @param graph its name at that time

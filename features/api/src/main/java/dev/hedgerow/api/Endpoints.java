@@ -15,7 +15,7 @@ import java.util.Map;
  * closed list.
  *
  * <p>Concurrent requests, and the memory for bodies and responses, are limited for each token, each
- * tenant and the node. After {@code overloaded} (503), try again after the seconds in {@code
+ * tenant and the server. After {@code overloaded} (503), try again after the seconds in {@code
  * Retry-After}. HEAD works wherever GET does.
  *
  * <p>Lists are pages. {@code limit} is the maximum number of items, and {@code next} of a page is

@@ -69,7 +69,7 @@ public record Graph(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name) {}
 
     /**
-     * The retention of a graph, and its size on the node that answers. The sizes of a large graph
+     * The retention of a graph, and its size on the server that answers. The sizes of a large graph
      * can be some minutes old.
      *
      * @param retentionDays how long a commit stays readable after the next one; absent for ever
@@ -126,9 +126,9 @@ public record Graph(
     public record EraseNode(String type, List<String> key) {}
 
     /**
-     * An export that the node writes.
+     * An export that the server writes.
      *
-     * @param to an empty directory of the node, or {@code s3://BUCKET/PREFIX}, that its operator
+     * @param to an empty directory of the server, or {@code s3://BUCKET/PREFIX}, that its operator
      *     has allowed
      * @param at a view; main by default
      * @param format {@code parquet}, which is the default, or {@code csv}

@@ -80,7 +80,7 @@ public record GraphQuery(
             @Constraint(max = 4096) Optional<String> message,
             @Constraint(min = 1, max = 64) Optional<String> id,
             Optional<Boolean> waitForVectors) {
-        /** A run on a view, with the node's limits. */
+        /** A run on a view, with the server's limits. */
         public static RunGraphQuery of(Map<String, @Nullable Object> parameters, String at) {
             return new RunGraphQuery(
                     Optional.of(parameters),

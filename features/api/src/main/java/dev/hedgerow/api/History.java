@@ -288,7 +288,7 @@ public final class History {
     /**
      * A page of commits that changed one node, newest first, each with this change.
      *
-     * @param complete whether the node keeps all of its changes; older ones can be gone
+     * @param complete whether the server keeps all of its changes; older ones can be gone
      * @param next the position of the next page, empty on the last one
      */
     public record NodeHistory(

@@ -34,7 +34,7 @@ public final class Import {
      */
     public record ImportEnded(String ended) {}
 
-    /** A file that the node has received. */
+    /** A file that the server has received. */
     public record ImportFile(String name, long bytes) {}
 
     /**
@@ -54,8 +54,8 @@ public final class Import {
      * @param nulls words that mean null in every column, also in strings
      * @param decimalMark for numbers such as 1.605 that can be read both ways; by default, other
      *     values must show it
-     * @param sent the number of files that the caller has sent. If the node has another number, as
-     *     after a failover, the request fails with {@code not_found}
+     * @param sent the number of files that the caller has sent. If the server has another number,
+     *     as after a failover, the request fails with {@code not_found}
      * @param by for an open graph, the property that identifies the nodes of a label, or parallel
      *     relationships of a type. The graph remembers it
      * @param source for files that describe a graph, the name under which the graph remembers their
@@ -159,7 +159,7 @@ public final class Import {
      *
      * @param on a branch that gets the rows directly. If the proposal was for it, its schema gets
      *     what that needs
-     * @param preview with {@code on}: whether the node only reports the changes, and keeps the
+     * @param preview with {@code on}: whether the server only reports the changes, and keeps the
      *     files
      */
     public record LoadImport(

@@ -5,12 +5,12 @@ import dev.hedgerow.api.Endpoint.Site;
 import dev.hedgerow.api.schema.Constraint;
 import java.util.Optional;
 
-/** Graphs that the node makes of files. */
+/** Graphs that the server makes of files. */
 public interface ImportEndpoints {
 
     /**
      * Sends a file for an import. An import is a proposal to make a graph of files, as {@code
-     * hedgerow import} does. The node keeps the files for the token until they are loaded, the
+     * hedgerow import} does. The server keeps the files for the token until they are loaded, the
      * import is deleted, or half an hour has passed without a request. After that, and after a
      * restart, requests fail with {@code not_found}, and the caller sends the files again. An
      * import has at most 1,000 files with 16 GiB together.
@@ -43,10 +43,10 @@ public interface ImportEndpoints {
 
     /**
      * Proposes types, keys and relationships for the files. The request has decisions that take the
-     * place of what the node would find. With {@code graph}, the rows are for a graph that exists,
-     * and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher
-     * script, become a new open graph or update one, and have no decisions but {@code by} and
-     * {@code sync}. Its last event is called {@code proposal}.
+     * place of what the server would find. With {@code graph}, the rows are for a graph that
+     * exists, and its schema gets what is new in them. Files that describe a graph, such as GML or
+     * a Cypher script, become a new open graph or update one, and have no decisions but {@code by}
+     * and {@code sync}. Its last event is called {@code proposal}.
      */
     Endpoint<ProposeImportRequest, Object> PROPOSE_IMPORT =
             Endpoint.post("/v1/imports/{import}/proposal", ProposeImportRequest.class, Object.class)

@@ -1,21 +1,21 @@
 package dev.hedgerow.api;
 
-/** The node itself. */
+/** The server itself. */
 public interface NodeEndpoints {
 
-    /** Shows the versions of the node and its parts. */
+    /** Shows the versions of the server and its parts. */
     Endpoint<NoParameters, NodeStatus.Version> VERSION =
             Endpoint.get("/v1/version", NoParameters.class, NodeStatus.Version.class)
                     .withoutToken();
 
     /**
-     * Fails only if the node needs a restart: after an I/O error of its log, or if its requests
+     * Fails only if the server needs a restart: after an I/O error of its log, or if its requests
      * make no progress.
      */
     Endpoint<NoParameters, NodeStatus.Health> HEALTH =
             Endpoint.get("/healthz", NoParameters.class, NodeStatus.Health.class).withoutToken();
 
-    /** Succeeds while the node accepts requests. */
+    /** Succeeds while the server accepts requests. */
     Endpoint<NoParameters, NodeStatus.Health> READINESS =
             Endpoint.get("/readyz", NoParameters.class, NodeStatus.Health.class).withoutToken();
 

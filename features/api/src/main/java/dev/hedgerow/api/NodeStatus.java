@@ -7,18 +7,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Records for the version and the health of a node. */
+/** Records for the version and the health of a server. */
 public final class NodeStatus {
     private NodeStatus() {}
 
     /**
-     * The versions of the node and its parts.
+     * The versions of the server and its parts.
      *
      * @param storage the storage engine
      */
     public record Version(String version, String java, String storage, Instant startedAt) {}
 
-    /** Whether the node is alive or accepts requests, and the checks that decide it. */
+    /** Whether the server is alive or accepts requests, and the checks that decide it. */
     public record Health(
             @Constraint(oneOf = {"alive", "ready"}) String status,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Check> checks) {}
@@ -36,7 +36,7 @@ public final class NodeStatus {
     }
 
     /**
-     * A backup on the node's machine, and the newest transaction in it.
+     * A backup on the server's machine, and the newest transaction in it.
      *
      * @param commit the newest transaction in the backup
      */
@@ -51,10 +51,10 @@ public final class NodeStatus {
     }
 
     /**
-     * What a node can read of the archives of its cell.
+     * What a server can read of the archives of its cell.
      *
      * @param location absent without the setting {@code archive-location}
-     * @param keys the ids of the node's keys; the first one writes
+     * @param keys the ids of the server's keys; the first one writes
      * @param neededKeys those of the cell's hibernated graphs and backups, and of the backups of
      *     its graphs
      * @param plaintext whether some of these are not encrypted

@@ -86,9 +86,9 @@ public interface OperationEndpoints {
      * names; read what you show after a connection begins, and again after an event.
      *
      * <p>After a lost connection, the header {@code Last-Event-ID} continues the stream, also on
-     * another node: the response begins with what has changed since. An event {@code branches} then
-     * says that some were created or deleted. The stream ends with an event {@code problem} when
-     * the token is revoked or expires.
+     * another server: the response begins with what has changed since. An event {@code branches}
+     * then says that some were created or deleted. The stream ends with an event {@code problem}
+     * when the token is revoked or expires.
      */
     Endpoint<WatchAllRequest, Operation> WATCH_ALL =
             Endpoint.get("/v1/events", WatchAllRequest.class, Operation.class)

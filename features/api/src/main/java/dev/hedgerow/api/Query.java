@@ -37,7 +37,7 @@ public record Query(
         Optional<Boolean> waitForVectors,
         Optional<Boolean> stayOnBranch) {
 
-    /** A query on the default branch, with the node's limits. */
+    /** A query on the default branch, with the server's limits. */
     public static Query of(String cypher) {
         return builder(cypher).build();
     }
@@ -189,7 +189,7 @@ public record Query(
     }
 
     /**
-     * The queries that a node has run since its start, by their text.
+     * The queries that a server has run since its start, by their text.
      *
      * @param next the position of the next page, empty on the last one
      */

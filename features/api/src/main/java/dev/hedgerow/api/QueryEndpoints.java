@@ -65,9 +65,9 @@ public interface QueryEndpoints {
                     .at(Site.ALL_CELLS);
 
     /**
-     * The queries that this node has run since its start, with their number, time, memory and last
-     * plan. Queries that differ only in values count together, and the text has {@code ?} for each
-     * value. The node keeps the 500 texts that took most time.
+     * The queries that this server has run since its start, with their number, time, memory and
+     * last plan. Queries that differ only in values count together, and the text has {@code ?} for
+     * each value. The server keeps the 500 texts that took most time.
      */
     Endpoint<SlowQueriesRequest, Query.SlowQueries> SLOW_QUERIES =
             Endpoint.get("/v1/queries/slow", SlowQueriesRequest.class, Query.SlowQueries.class)

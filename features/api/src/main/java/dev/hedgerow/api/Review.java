@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code open}, {@code returned}, {@code merged} or {@code closed}
  * @param returned the last time that a reviewer gave it back to its author
  * @param effect what the merge would do now, with the stored decisions. Absent if the review has
- *     ended, while the node is too busy, and in lists.
+ *     ended, while the server is too busy, and in lists.
  * @param endedBy who merged or closed it
  * @param reason why it was closed without a merge
  * @param merged the commit of the merge

@@ -70,7 +70,7 @@ public record Source(
      *
      * @param address {@code postgresql://USER@HOST/DATABASE}, {@code
      *     jdbc:DRIVER://USER@HOST:PORT/DATABASE}, {@code dynamodb://TABLE}, {@code
-     *     s3://BUCKET/PREFIX}, or a directory of the node
+     *     s3://BUCKET/PREFIX}, or a directory of the server
      * @param password stored encrypted, and never returned
      * @param mode default: {@code follow} for PostgreSQL and DynamoDB
      * @param tables names or patterns such as {@code public.*}. Default: all

@@ -48,9 +48,9 @@ public interface StorageEndpoints {
                     .at(Site.ALL_CELLS);
 
     /**
-     * Backs up the store, as it is at one timestamp, into a folder on the node's machine. The node
-     * keeps running. {@code hedgerow backup restore} creates a data directory from it. This needs
-     * the right to administer all graphs.
+     * Backs up the store, as it is at one timestamp, into a folder on the server's machine. The
+     * server keeps running. {@code hedgerow backup restore} creates a data directory from it. This
+     * needs the right to administer all graphs.
      */
     Endpoint<NodeStatus.Backup.CreateBackup, NodeStatus.Backup> BACKUP =
             Endpoint.post(

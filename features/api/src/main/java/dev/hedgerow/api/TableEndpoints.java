@@ -35,7 +35,7 @@ public interface TableEndpoints {
     /**
      * Creates an access key for the DynamoDB API. Only this response contains the secret. A
      * repeated request with the same Idempotency-Key gets the response without it. Tables belong to
-     * the node, not to a tenant. This needs the right to administer all graphs.
+     * the server, not to a tenant. This needs the right to administer all graphs.
      */
     Endpoint<AccessKey.CreateKey, AccessKey> CREATE_KEY =
             Endpoint.post("/v1/keys", AccessKey.CreateKey.class, AccessKey.class)

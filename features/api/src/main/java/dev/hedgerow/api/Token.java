@@ -37,7 +37,7 @@ public record Token(
     /**
      * A revoked token.
      *
-     * @param unconfirmed nodes that did not confirm the revocation. They refuse the token after
+     * @param unconfirmed servers that did not confirm the revocation. They refuse the token after
      *     {@code registry-grace} at the latest.
      */
     @SchemaName("RevokedToken")

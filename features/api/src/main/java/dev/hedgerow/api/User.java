@@ -62,7 +62,7 @@ public record User(
      * A user after a change.
      *
      * @param id by which the audit log finds its entries, also after its deletion
-     * @param unconfirmed nodes that did not confirm the change. It holds for them after {@code
+     * @param unconfirmed servers that did not confirm the change. It holds for them after {@code
      *     registry-grace} at the latest.
      */
     @SchemaName("ChangedUser")

@@ -65,7 +65,7 @@ final class ConsoleTest {
         return output;
     }
 
-    private static ProcessBuilder browser(String script) {
+    static ProcessBuilder browser(String script) {
         var builder = command(program("node").toString(), "src/test/browser/" + script);
         builder.environment()
                 .put(

@@ -14,15 +14,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The examples of the README and of the pages in {@code docs} work as written: commands, requests
- * with curl, and their output. Only ports and absolute folders are replaced.
+ * The examples of the pages in {@code docs} work as written: commands, requests with curl, and
+ * their output. Only ports and absolute folders are replaced.
  *
  * <p>{@code ReadmeTest} in {@code compatibility} runs the examples that need a DynamoDB client.
  */
@@ -32,11 +34,11 @@ final class PageExamplesTest {
     private static final Path ROOT = Repository.root();
     private static final Path FLIGHTS = PackagedNode.distribution().resolve("examples/flights");
 
-    @TempDir static Path folder;
-    private static PackagedNode node;
+    @TempDir Path folder;
+    private PackagedNode node;
 
-    @BeforeAll
-    static void start() {
+    @BeforeEach
+    void start() {
         node =
                 new PackagedNode(
                         PackagedNode.distribution(),
@@ -46,16 +48,15 @@ final class PageExamplesTest {
         node.start();
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         node.close();
     }
 
-    private static List<Example> examples(String page) throws IOException {
+    private List<Example> examples(String page) throws IOException {
         String text =
                 Files.readString(ROOT.resolve(page))
                         .replace("http://127.0.0.1:7420", node.url())
-                        .replace("/backups/", folder.resolve(page) + "/")
                         .replace("/var/lib/", folder + "/");
         return PageExamples.of(text).stream()
                 .filter(example -> !example.command().matches("hedgerow up( .*)?"))
@@ -63,15 +64,21 @@ final class PageExamplesTest {
                 .toList();
     }
 
-    /** The page about REST continues with the graph of the tutorial. */
+    /** The last three pages continue with the graphs of the tutorials. */
     @Test
-    void readmeAndTutorialWorkAsWritten() throws IOException {
+    void tutorialsWorkAsWritten() throws IOException {
         for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
             Files.copy(FLIGHTS.resolve(file), folder.resolve(file));
         }
         var examples = new ArrayList<Example>();
         for (String page :
-                List.of("README.md", "docs/tutorial/tutorial.md", "docs/reference/rest-api.md")) {
+                List.of(
+                        "docs/tutorial/installing.md",
+                        "docs/tutorial/tutorial.md",
+                        "docs/tutorial/schemas.md",
+                        "docs/how-to/clients/agents.md",
+                        "docs/how-to/operations/backups.md",
+                        "docs/reference/rest-api.md")) {
             examples.addAll(examples(page));
         }
 
@@ -136,7 +143,6 @@ final class PageExamplesTest {
     @Test
     void pageAboutSnapshotsWorksAsWritten(@TempDir Path files) throws IOException {
         var examples = new ArrayList<>(examples("docs/how-to/versions/snapshots.md"));
-        examples.add(new Example(0, "hedgerow graph delete code --yes", ""));
 
         assertThat(examples).hasSizeGreaterThan(8);
         assertThat(PageExamples.run(node, files, examples)).isEmpty();
@@ -146,7 +152,6 @@ final class PageExamplesTest {
     @LongTier
     void pageAboutAutomationWorksAsWritten() throws IOException {
         var examples = new ArrayList<>(examples("docs/how-to/operations/automation.md"));
-        examples.add(new Example(0, "hedgerow graph delete site --yes", ""));
 
         assertThat(examples).hasSizeGreaterThan(15);
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
@@ -163,7 +168,6 @@ final class PageExamplesTest {
         var examples =
                 new ArrayList<>(
                         PageExamples.of(page.substring(0, page.indexOf("## On Apache Spark"))));
-        examples.add(new Example(0, "hedgerow graph delete air --yes", ""));
 
         assertThat(examples).hasSizeGreaterThan(5);
         assertThat(PageExamples.run(node, files, examples)).isEmpty();
@@ -173,9 +177,28 @@ final class PageExamplesTest {
     @LongTier
     void pageAboutGraphDataScienceWorksAsWritten() throws IOException {
         var examples = new ArrayList<>(examples("docs/how-to/data/gds.md"));
-        examples.add(new Example(0, "hedgerow graph delete air --yes", ""));
 
         assertThat(examples).hasSizeGreaterThan(5);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
+    /** A reader can begin with any of these guides, on an empty server. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "data/loading-files",
+                "data/open-graphs",
+                "search/search",
+                "versions/versions",
+                "versions/reviews",
+                "versions/many-agents",
+                "operations/operating-a-node"
+            })
+    @LongTier
+    void guideWorksAsWrittenOnItsOwn(String guide) throws IOException {
+        List<Example> examples = examples("docs/how-to/" + guide + ".md");
+
+        assertThat(examples).isNotEmpty();
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
     }
 
@@ -190,16 +213,15 @@ final class PageExamplesTest {
         var examples = new ArrayList<Example>();
         examples.addAll(examples("docs/reference/schema-language.md"));
         examples.add(new Example(0, "hedgerow graph delete shop --yes", ""));
-        examples.addAll(examples("docs/how-to/data/loading-files.md"));
+        examples.addAll(examples("docs/reference/imports.md"));
         examples.addAll(examples("docs/how-to/data/graph-files.md"));
         examples.addAll(examples("docs/how-to/access/users.md"));
         examples.add(new Example(0, "hedgerow branch create shop draft", ""));
         examples.addAll(examples("docs/reference/cypher.md"));
-        examples.addAll(examples("docs/how-to/search/search.md"));
-        examples.addAll(examples("docs/how-to/clients/agents.md"));
+
+        examples.addAll(examples("docs/reference/mcp.md"));
         examples.addAll(examples("docs/reference/memory-tools.md"));
-        examples.addAll(examples("docs/how-to/versions/reviews.md"));
-        examples.addAll(examples("docs/how-to/operations/operating-a-node.md"));
+
         examples.addAll(examples("docs/reference/dynamodb-api.md"));
 
         assertThat(examples).hasSizeGreaterThan(25);

@@ -26,7 +26,8 @@ public final class PageExamples {
     /** Parts of a shown output that differ from run to run. */
     private static final Pattern VARIABLE =
             Pattern.compile(
-                    "(?<any>(\\bAK\\w+)?…)|(?<space>\\s+)|\\b(?<kind>co|to)_\\w+|(?<size>\\b[\\d.]+ (ms|kB|MB|GB)\\b)"
+                    "(?<any>(\\bAK\\w+)?…|\\b[0-9a-f]{12}\\b)"
+                            + "|(?<space>\\s+)|\\b(?<kind>co|to|rv)_\\w+|(?<size>\\b[\\d.]+ (ms|kB|MB|GB)\\b)"
                             + "|(?<time>\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d)");
 
     /** Makes curl fail after an error status, and ends streams that have begun. */
@@ -104,7 +105,10 @@ public final class PageExamples {
             boolean ran = 2 * i + 1 < printed.length;
             String code = ran ? printed[2 * i + 1] : "none";
             String output = ran ? printed[2 * i] : "";
-            if (code.equals("0") == example.output().startsWith("hedgerow: ")
+            if (code.equals("0")
+                            == example.output()
+                                    .lines()
+                                    .anyMatch(line -> line.startsWith("hedgerow: "))
                     || !expected(example.output()).matcher(output).find()) {
                 problems.add(
                         "line %d: %s\nended with code %s and printed:\n%s"

@@ -15,7 +15,7 @@ public final class PlacementOptions {
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            description = "In a cell with a node in this zone")
+            description = "In a cell with a server in this zone")
     Optional<String> zone = Optional.empty();
 
     @Option(names = "--cell", paramLabel = "CELL", description = "In this cell")

@@ -47,7 +47,7 @@ public final class TierCommands implements PlainCommand.Group {
                             names = "--query-memory",
                             paramLabel = "MIB",
                             description =
-                                    "Working memory of one token on one node; default: the node's limit")
+                                    "Working memory of one token on one server; default: the server's limit")
                     Optional<Integer> memory,
             @Option(
                             names = "--tenants",

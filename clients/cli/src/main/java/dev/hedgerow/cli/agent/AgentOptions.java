@@ -34,7 +34,7 @@ final class AgentOptions {
     @Option(
             names = "--set",
             paramLabel = "SETTING=VALUE",
-            description = "With --open: a setting of the node, or heap; can be repeated")
+            description = "With --open: a setting of the server, or heap; can be repeated")
     Map<String, String> given = new HashMap<>();
 
     @Option(

@@ -57,7 +57,7 @@ public final class RowCommands {
               hedgerow load shop export.jsonl
               hedgerow load shop exported-directory
 
-            'hedgerow help loading-files' explains columns, modes and types.
+            'hedgerow help imports' explains columns, modes and types.
             """;
 
     private static final String ZONE_HELP =

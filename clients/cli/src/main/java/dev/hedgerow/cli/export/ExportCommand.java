@@ -39,7 +39,7 @@ public final class ExportCommand {
             description = "Write every node and edge as JSONL, Parquet or CSV",
             footer = {
                 "",
-                "Parquet and CSV have a directory for each type. The node writes to S3 itself.",
+                "Parquet and CSV have a directory for each type. The server writes to S3 itself.",
                 "",
                 "Examples:",
                 "  hedgerow export shop --to shop.jsonl",
@@ -60,7 +60,7 @@ public final class ExportCommand {
                             description =
                                     "A file for JSONL (default: the standard output); else an empty directory or s3://BUCKET/PREFIX")
                     Optional<String> to,
-            @Option(names = "--on-node", description = "The directory is on the node's machine")
+            @Option(names = "--on-node", description = "The directory is on the server's machine")
                     boolean onNode)
             throws IOException {
         boolean isRemote = onNode || to.filter(place -> place.contains("://")).isPresent();

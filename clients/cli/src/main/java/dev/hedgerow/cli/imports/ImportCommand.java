@@ -54,7 +54,7 @@ public final class ImportCommand {
               HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
               NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
 
-            'hedgerow help loading-files' explains what becomes a type, a key and an edge,
+            'hedgerow help imports' explains what becomes a type, a key and an edge,
             and 'hedgerow help graph-files' the formats of graphs.
             """;
 

@@ -30,8 +30,8 @@ public final class HelpLayout {
                             "Queries", "query shell search show", "find stored analyze queries"),
                     new Section(
                             "Versions",
-                            "branch merge tag log diff revert cherry-pick review rule",
-                            "check release history"),
+                            "branch diff merge review log revert tag",
+                            "cherry-pick check rule release history"),
                     new Section("Automation", "", "source schedule webhook"),
                     new Section(
                             "Agents and access",
@@ -39,7 +39,7 @@ public final class HelpLayout {
                             "login logout user policy oidc audit"),
                     new Section("DynamoDB API", "", "table"),
                     new Section(
-                            "Servers", "", "doctor config backup operation cluster fleet tenant"));
+                            "Servers", "backup doctor", "config operation cluster fleet tenant"));
 
     private static final String FIRST_STEPS =
             """
@@ -50,7 +50,7 @@ public final class HelpLayout {
 
             Address a graph as GRAPH, GRAPH@BRANCH, GRAPH@COMMIT or GRAPH@TIME. '.' is the current graph,
             which 'hedgerow use' or HEDGEROW_GRAPH sets.
-            A server is a running Hedgerow process; messages and documents also call it a (cluster) node.
+            A server is a running Hedgerow process; some messages call it a node.
             In this help, a node is always a vertex of a graph.
 
             'hedgerow help --all' lists all commands, and 'hedgerow help COMMAND' explains one.
@@ -94,6 +94,13 @@ public final class HelpLayout {
         sections.put(
                 UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
                 help -> overview(help, Section::everyday));
+        // A new user looks for a command, so the options come last.
+        var order = new ArrayList<>(root.getHelpSectionKeys());
+        order.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        order.add(
+                order.indexOf(UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING),
+                UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        root.getCommandSpec().usageMessage().sectionKeys(order);
         root.getSubcommands().values().forEach(HelpLayout::installBelowRoot);
     }
 

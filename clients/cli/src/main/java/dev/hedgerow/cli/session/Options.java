@@ -13,7 +13,7 @@ import picocli.CommandLine.ScopeType;
         name = "hedgerow",
         header = "A graph database with branches, like Git, for many graphs.",
         synopsisHeading = "%n",
-        synopsisSubcommandLabel = "COMMAND",
+        customSynopsis = "Usage: hedgerow COMMAND [OPTIONS]",
         commandListHeading = "",
         optionListHeading = "%nGlobal options:%n",
         sortOptions = false,
@@ -48,7 +48,7 @@ public final class Options {
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
             description =
-                    "Instead of a server: start or join the node of this directory, which ends with its last user")
+                    "Start or join the private server of this directory, which ends with its last user")
     Optional<String> open = Optional.empty();
 
     @Option(

@@ -118,7 +118,7 @@ public final class DbmsProcedures {
                         }),
                 Procedure.reading(
                         "db.clearQueryCaches() YIELD value: STRING",
-                        "Drops the plans that this node keeps for the graph.",
+                        "Drops the plans that this server keeps for the graph.",
                         call ->
                                 call.emit(
                                         "Query caches successfully cleared of %d queries."

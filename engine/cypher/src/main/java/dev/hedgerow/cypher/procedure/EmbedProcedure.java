@@ -11,7 +11,7 @@ public final class EmbedProcedure {
     public static Procedure of(Embedder embedder) {
         return Procedure.reading(
                 "hedgerow.embed(text: STRING, model?: STRING) YIELD vector: ANY",
-                "The vector of a search text, from an embedding model of the node. Null for null.",
+                "The vector of a search text, from an embedding model of the server. Null for null.",
                 call -> {
                     Optional<String> model =
                             Optional.ofNullable(call.value(1)).map(_ -> call.get(String.class, 1));

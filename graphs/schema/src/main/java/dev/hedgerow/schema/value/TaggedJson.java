@@ -105,7 +105,7 @@ public final class TaggedJson {
             } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
                 return new ParseResult.Bad(
                         "has an invalid `%s`: %s".formatted(member.getKey(), e.getMessage()),
-                        "see the tagged values in 'hedgerow help open-graphs'");
+                        "see the tagged values in 'hedgerow help open-graph-rules'");
             }
         }
         return new ParseResult.Good(OpenValues.ByName.of(properties));

@@ -9,13 +9,13 @@ public final class ConfigurationPage {
         var page =
                 new StringBuilder(
                         """
-                        # Configuration of a node
+                        # Configuration of a server
 
                         `hedgerow config reference` generates this page.
 
                         A setting is a flag of `hedgerow up` (`--port 7420`), an environment variable (`HEDGEROW_PORT=7420`), or a line in
                         the file `hedgerow.properties` of the working directory (`port = 7420`). `--config FILE` names another file.
-                        Flags override the environment, and the environment overrides the file. With an invalid setting the node does not
+                        Flags override the environment, and the environment overrides the file. With an invalid setting the server does not
                         start, and reports all problems. `hedgerow config show` prints the effective values and their sources.
 
                         | setting | default | values | description |
@@ -38,16 +38,16 @@ public final class ConfigurationPage {
                         | variable | default | description |
                         |---|---|---|
                         | `JAVA_HOME` | found | The Java 25 installation. |
-                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the node, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) use more memory. It is also the heap of `import` and `load`, which have at least `256m`. |
+                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the server, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) use more memory. It is also the heap of `import` and `load`, which have at least `256m`. |
                         | `HEDGEROW_JAVA_OPTS` | | More options for Java. |
 
                         Commands read these variables:
 
                         | variable | description |
                         |---|---|
-                        | `HEDGEROW_URL` | The address of the node. Default: a node on this machine. |
-                        | `HEDGEROW_TOKEN` | The access token. Default: the token in the data directory of that node. |
-                        | `HEDGEROW_CA` | A PEM file with the CA certificates that the command trusts for TLS. Default: those of Java. Nodes on this machine need none. |
+                        | `HEDGEROW_URL` | The address of the server. Default: a server on this machine. |
+                        | `HEDGEROW_TOKEN` | The access token. Default: the token in the data directory of that server. |
+                        | `HEDGEROW_CA` | A PEM file with the CA certificates that the command trusts for TLS. Default: those of Java. Servers on this machine need none. |
                         | `HEDGEROW_GRAPH` | The graph that `.` refers to. Default: the graph of `hedgerow use`. |
                         | `NO_COLOR` | Disables bold and faint text. |
                         """)

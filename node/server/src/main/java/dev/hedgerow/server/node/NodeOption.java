@@ -12,8 +12,8 @@ public enum NodeOption {
             "data",
             "hedgerow-data",
             "a directory",
-            "The data directory: the store, volumes, the administrator's token and logs. The node "
-                    + "creates it. Only one node can use it at a time."),
+            "The data directory: the store, volumes, the administrator's token and logs. The server "
+                    + "creates it. Only one server can use it at a time."),
     BIND(
             "bind",
             "127.0.0.1",
@@ -23,13 +23,13 @@ public enum NodeOption {
             "port",
             "7420",
             "0 to 65535",
-            "The port of REST and the console. With 0 the node chooses a free port and prints it."),
+            "The port of REST and the console. With 0 the server chooses a free port and prints it."),
     BOLT_PORT(
             "bolt-port",
             "7687",
             "0 to 65535, or off",
-            "The port of Bolt, the protocol of Neo4j's drivers, at the same address. With 0 the node chooses a free port and prints it. "
-                    + "If this setting is not given and the port is taken, the node says so and runs without Bolt."),
+            "The port of Bolt, the protocol of Neo4j's drivers, at the same address. With 0 the server chooses a free port and prints it. "
+                    + "If this setting is not given and the port is taken, the server says so and runs without Bolt."),
     BOLT_ORIGINS(
             "bolt-origins",
             "none",
@@ -45,19 +45,19 @@ public enum NodeOption {
             "off",
             "0 to 65535, or off",
             "The port of the DynamoDB API, at the same address. AWS's SDKs expect 8000 for a local "
-                    + "server. With 0 the node chooses a free port and prints it."),
+                    + "server. With 0 the server chooses a free port and prints it."),
     TLS(
             "tls",
             "false",
             "true or false",
-            "Whether REST, Bolt and the DynamoDB API use TLS, with a certificate of the node's cluster. "
-                    + "Clients trust `cluster/authority.pem` in the data directory. The node renews the certificate."),
+            "Whether REST, Bolt and the DynamoDB API use TLS, with a certificate of the server's cluster. "
+                    + "Clients trust `cluster/authority.pem` in the data directory. The server renews the certificate."),
     TLS_CERTIFICATE(
             "tls-certificate",
             "none",
             "a PEM file",
             "A certificate for TLS from another authority, with those between. It needs `tls-key`, and no "
-                    + "cluster. The node uses new content within 10 seconds."),
+                    + "cluster. The server uses new content within 10 seconds."),
     TLS_KEY(
             "tls-key",
             "none",
@@ -67,7 +67,7 @@ public enum NodeOption {
             "tls-names",
             "none",
             "names and addresses, with commas",
-            "What clients call this node, for the certificate of the cluster. It always has `localhost`, `127.0.0.1`, "
+            "What clients call this server, for the certificate of the cluster. It always has `localhost`, `127.0.0.1`, "
                     + "`bind` and the host of `cluster-address`."),
     TLS_AUTHORITY(
             "tls-authority",
@@ -78,17 +78,17 @@ public enum NodeOption {
             "cell-token",
             "none",
             "a token",
-            "Makes a new node the first one of a [cell](../how-to/operations/fleet.md). `hedgerow fleet cell create` prints the token. Later starts do not need it."),
+            "Makes a new server the first one of a [cell](../how-to/operations/fleet.md). `hedgerow fleet cell create` prints the token. Later starts do not need it."),
     RESTORE_AS(
             "restore-as",
             "none",
             "cell or copy",
-            "For the first start from the [backup of a cell](../how-to/operations/archives.md#backups-of-a-cell): whether the node takes the place of that cell, or runs alone outside the fleet. Later starts do not need it."),
+            "For the first start from the [backup of a cell](../how-to/operations/archives.md#backups-of-a-cell): whether the server takes the place of that cell, or runs alone outside the fleet. Later starts do not need it."),
     PROVIDER(
             "provider",
             "none",
             "local:/DIRECTORY or aws:NAME",
-            "Where the fleet gets [volumes](../how-to/operations/volumes.md). The control cell and all nodes with `on-volume` have the same one."),
+            "Where the fleet gets [volumes](../how-to/operations/volumes.md). The control cell and all servers with `on-volume` have the same one."),
     REPLACE_AFTER(
             "replace-after",
             "none",
@@ -98,22 +98,22 @@ public enum NodeOption {
             "on-volume",
             "false",
             "true or false",
-            "Whether the node waits for a volume of `provider`, and keeps its data there. With `cell-token` it waits for an empty one, and otherwise it is a spare. `data` then has only the id of the instance."),
+            "Whether the server waits for a volume of `provider`, and keeps its data there. With `cell-token` it waits for an empty one, and otherwise it is a spare. `data` then has only the id of the instance."),
     ZONE(
             "zone",
             "local",
             "a name",
-            "The failure domain of this node, such as an availability zone. A new graph can ask for one."),
+            "The failure domain of this server, such as an availability zone. A new graph can ask for one."),
     ADVERTISE(
             "advertise",
             "none",
             "a name or an address",
-            "The host by which other cells reach the REST port of this node, if that is not `bind`."),
+            "The host by which other cells reach the REST port of this server, if that is not `bind`."),
     REGISTRY_GRACE(
             "registry-grace",
             "900",
             "10 to 86400",
-            "For so many seconds a node accepts the tokens that it knows while it does not reach the control cell. A revocation takes at most so long."),
+            "For so many seconds a server accepts the tokens that it knows while it does not reach the control cell. A revocation takes at most so long."),
     UNSIGNED(
             "unsigned",
             "false",
@@ -134,7 +134,7 @@ public enum NodeOption {
             "slow-query-ms",
             "1000",
             "0 to 3600000",
-            "The node logs queries that take at least so many milliseconds, without literals and parameters. 0 logs all."),
+            "The server logs queries that take at least so many milliseconds, without literals and parameters. 0 logs all."),
     WEBHOOK_HOSTS(
             "webhook-hosts",
             "none",
@@ -175,7 +175,7 @@ public enum NodeOption {
             "jdbc-drivers",
             "none",
             "JAR files, with commas",
-            "The JDBC drivers for sources other than PostgreSQL. They run in the node's process."),
+            "The JDBC drivers for sources other than PostgreSQL. They run in the server's process."),
     JDBC_PARAMETERS(
             "jdbc-parameters",
             "none",
@@ -190,37 +190,37 @@ public enum NodeOption {
             "export-locations",
             "none",
             "directories and s3://BUCKET/PREFIX, with commas",
-            "Where the node can write [exports](../how-to/data/exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
+            "Where the server can write [exports](../how-to/data/exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
     ARCHIVE_LOCATION(
             "archive-location",
             "none",
             "a directory or s3://BUCKET/PREFIX",
-            "Where the node keeps [hibernated graphs and backups](../how-to/operations/archives.md). All nodes of a cell must reach the same one."),
+            "Where the server keeps [hibernated graphs and backups](../how-to/operations/archives.md). All servers of a cell must reach the same one."),
     ARCHIVE_KEY_FILE(
             "archive-key-file",
             "none",
             "a file",
-            "[Encrypts](../how-to/operations/archives.md#encryption) what the node writes to `archive-location`. Each line is a key; the first one writes. Without the keys, the archives are lost."),
+            "[Encrypts](../how-to/operations/archives.md#encryption) what the server writes to `archive-location`. Each line is a key; the first one writes. Without the keys, the archives are lost."),
     ARCHIVE_PLAINTEXT(
             "archive-plaintext",
             "false",
             "true or false",
-            "Whether a node with `archive-key-file` still reads the archives from before the encryption."),
+            "Whether a server with `archive-key-file` still reads the archives from before the encryption."),
     HIBERNATE_AFTER(
             "hibernate-after",
             "none",
             "a period such as 12h or 30d",
-            "Hibernates graphs that had no request for so long. Give all nodes of a cell the same value."),
+            "Hibernates graphs that had no request for so long. Give all servers of a cell the same value."),
     BACKUP_INTERVAL(
             "backup-interval",
             "none",
             "a period such as 15m or 6h",
-            "Backs the cell up to `archive-location`. The node of the cell that has started last decides."),
+            "Backs the cell up to `archive-location`. The server of the cell that has started last decides."),
     BACKUP_CHECK_INTERVAL(
             "backup-check-interval",
             "none",
             "a period such as 1d",
-            "Reads the newest backup of the cell from `archive-location` completely. The node of the cell that has started last decides."),
+            "Reads the newest backup of the cell from `archive-location` completely. The server of the cell that has started last decides."),
     BACKUP_RETENTION(
             "backup-retention",
             "7d",
@@ -236,7 +236,7 @@ public enum NodeOption {
             "s3-access-key",
             "none",
             "the id of a key",
-            "The access key for S3. Without it, the node uses AWS's variables, profile, or the role of its container or instance."),
+            "The access key for S3. Without it, the server uses AWS's variables, profile, or the role of its container or instance."),
     S3_SECRET_KEY(
             "s3-secret-key",
             "none",
@@ -252,13 +252,13 @@ public enum NodeOption {
             "embedding-hub",
             "https://huggingface.co",
             "a URL",
-            "The server from which the node downloads a model at its first use."),
+            "The server from which the server downloads a model at its first use."),
     RETENTION_DAYS(
             "retention-days",
             "7",
             "1 to 3650",
             "How long old versions of tables, operations and tokens are kept. Graphs have their own retention. Days "
-                    + "on which the node does not run do not count. A longer retention needs more disk space. "
+                    + "on which the server does not run do not count. A longer retention needs more disk space. "
                     + "A cluster takes the value of its first member; `hedgerow cluster retention` changes it."),
     STORE_MEMORY(
             "store-memory",
@@ -283,7 +283,7 @@ public enum NodeOption {
             "896",
             "1 to 1024",
             "The maximum number of concurrent REST requests and Bolt transactions of a tenant. More requests are rejected "
-                    + "with `overloaded` and can be retried. The limit of the node is 1,024."),
+                    + "with `overloaded` and can be retried. The limit of the server is 1,024."),
     TENANT_BODY_MEMORY(
             "tenant-body-memory",
             "90",
@@ -326,7 +326,7 @@ public enum NodeOption {
             "otlp-endpoint",
             "none",
             "a URL",
-            "The OpenTelemetry collector to which the node sends traces over OTLP/HTTP, such as http://localhost:4318."),
+            "The OpenTelemetry collector to which the server sends traces over OTLP/HTTP, such as http://localhost:4318."),
     OTLP_SAMPLE(
             "otlp-sample",
             "100",
@@ -336,39 +336,39 @@ public enum NodeOption {
             "cluster-address",
             "127.0.0.1:7421",
             "HOST:PORT",
-            "The address for the other nodes of a cluster. They use TLS with certificates of the cluster. "
-                    + "The node listens only there. A member keeps its address until it starts with another one. With port 0 the node chooses a free port."),
+            "The address for the other servers of a cluster. They use TLS with certificates of the cluster. "
+                    + "The server listens only there. A member keeps its address until it starts with another one. With port 0 the server chooses a free port."),
     CLUSTER_LOG(
             "cluster-log",
             "256",
             "8 to 65536",
-            "How much of its log each Raft group keeps on disk, in MiB. A node that misses more copies the store."),
+            "How much of its log each Raft group keeps on disk, in MiB. A server that misses more copies the store."),
     JOIN(
             "join",
             "none",
             "HOST:PORT",
-            "The REST address of a running member of a cluster. A node with an empty data directory joins this "
+            "The REST address of a running member of a cluster. A server with an empty data directory joins this "
                     + "cluster; later starts only check that it is the same cluster."),
     JOIN_TOKEN(
             "token",
             "none",
             "a join token",
-            "The token for `join`, from `hedgerow cluster token`. One node can use it, within an hour."),
+            "The token for `join`, from `hedgerow cluster token`. One server can use it, within an hour."),
     PEERS(
             "peers",
             "none",
             "HOST:PORT, with commas",
-            "The REST addresses of nodes that [form a cluster by themselves](../how-to/operations/kubernetes.md#how-the-cluster-forms), in the same order on each. This node's entry has the host of `cluster-address`."),
+            "The REST addresses of servers that [form a cluster by themselves](../how-to/operations/kubernetes.md#how-the-cluster-forms), in the same order on each. This server's entry has the host of `cluster-address`."),
     PEER_TOKEN(
             "peer-token",
             "none",
             "hg_ and 32 to 128 letters or digits",
-            "The administrator's token of the cluster that `peers` form. New nodes join with it. Set it in the environment or the file, because other users can see flags."),
+            "The administrator's token of the cluster that `peers` form. New servers join with it. Set it in the environment or the file, because other users can see flags."),
     INSECURE(
             "insecure",
             "false",
             "true or false",
-            "Whether the node can listen beyond this machine without TLS. Tokens travel in plaintext, so put a "
+            "Whether the server can listen beyond this machine without TLS. Tokens travel in plaintext, so put a "
                     + "proxy with TLS in front of it.");
 
     private static final String PREFIX = "HEDGEROW_";

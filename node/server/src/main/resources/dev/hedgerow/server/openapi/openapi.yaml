@@ -4,7 +4,7 @@ info:
   title: Hedgerow
   version: "1"
   summary: Typed, versioned property graphs with Cypher.
-  description: "The endpoints of the REST API. Each response to a write has the graph, the branch, the new commit and the numbers of changed rows. Each response to a read has the commit that was read. A view of a graph is a branch (`main`), a commit (`co_…`) or an RFC 3339 time.\n\nA write with an `Idempotency-Key` can be repeated, and gets the first response. A key belongs to the token that sent it. An error is a problem (RFC 9457) with a `code` from a closed list.\n\nConcurrent requests, and the memory for bodies and responses, are limited for each token, each tenant and the node. After `overloaded` (503), try again after the seconds in `Retry-After`. HEAD works wherever GET does.\n\nLists are pages. `limit` is the maximum number of items, and `next` of a page is the `after` of the next request."
+  description: "The endpoints of the REST API. Each response to a write has the graph, the branch, the new commit and the numbers of changed rows. Each response to a read has the commit that was read. A view of a graph is a branch (`main`), a commit (`co_…`) or an RFC 3339 time.\n\nA write with an `Idempotency-Key` can be repeated, and gets the first response. A key belongs to the token that sent it. An error is a problem (RFC 9457) with a `code` from a closed list.\n\nConcurrent requests, and the memory for bodies and responses, are limited for each token, each tenant and the server. After `overloaded` (503), try again after the seconds in `Retry-After`. HEAD works wherever GET does.\n\nLists are pages. `limit` is the maximum number of items, and `next` of a page is the `after` of the next request."
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:7420
@@ -15,7 +15,7 @@ tags:
   - {name: Schema, description: "Schemas and their migrations."}
   - {name: Branch, description: "Branches, tags and commits."}
   - {name: Row, description: "Writes and reads of nodes and edges."}
-  - {name: Import, description: "Graphs that the node makes of files."}
+  - {name: Import, description: "Graphs that the server makes of files."}
   - {name: Query, description: "Cypher queries."}
   - {name: Transaction, description: "Transactions of several Cypher statements."}
   - {name: StoredQuery, description: "The queries that belong to a graph, and comparisons of their results."}
@@ -33,7 +33,7 @@ tags:
   - {name: Access, description: "Tenants, access tokens and the sessions of browsers."}
   - {name: User, description: "Users, their policy and identity provider, and the audit log. Most of them need the right to administer all graphs."}
   - {name: Table, description: "The DynamoDB API and its access keys."}
-  - {name: Node, description: "The node itself."}
+  - {name: Node, description: "The server itself."}
   - {name: Console, description: "The console. All of its views are one page, which reads the path itself."}
 
 paths:
@@ -438,7 +438,7 @@ paths:
     put:
       tags: [Import]
       operationId: sendImportFile
-      description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 1,000 files with 16 GiB together."
+      description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The server keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 1,000 files with 16 GiB together."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: file, in: path, required: true, description: "Its name. For a table, the ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst. A .zip archive stands for its files", schema: {type: string, maxLength: 100}}
@@ -452,7 +452,7 @@ paths:
     post:
       tags: [Import]
       operationId: proposeImport
-      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the node would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and have no decisions but `by` and `sync`. Its last event is called `proposal`."
+      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the server would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and have no decisions but `by` and `sync`. Its last event is called `proposal`."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -531,7 +531,7 @@ paths:
     get:
       tags: [Query]
       operationId: slowQueries
-      description: "The queries that this node has run since its start, with their number, time, memory and last plan. Queries that differ only in values count together, and the text has `?` for each value. The node keeps the 500 texts that took most time."
+      description: "The queries that this server has run since its start, with their number, time, memory and last plan. Queries that differ only in values count together, and the text has `?` for each value. The server keeps the 500 texts that took most time."
       parameters:
         - {name: sort, in: query, description: "What comes first", schema: {type: string, enum: [total, p99, count, memory], default: total}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
@@ -1185,7 +1185,7 @@ paths:
     get:
       tags: [Operation]
       operationId: watchAll
-      description: "Server-sent events `operation` for the newest operations, each with the whole operation after a change. With `graph`, also events `branch` and `review` for each one of these graphs that changes. A commit changes the head of its branch. They only have names; read what you show after a connection begins, and again after an event.\n\nAfter a lost connection, the header `Last-Event-ID` continues the stream, also on another node: the response begins with what has changed since. An event `branches` then says that some were created or deleted. The stream ends with an event `problem` when the token is revoked or expires."
+      description: "Server-sent events `operation` for the newest operations, each with the whole operation after a change. With `graph`, also events `branch` and `review` for each one of these graphs that changes. A commit changes the head of its branch. They only have names; read what you show after a connection begins, and again after an event.\n\nAfter a lost connection, the header `Last-Event-ID` continues the stream, also on another server: the response begins with what has changed since. An event `branches` then says that some were created or deleted. The stream ends with an event `problem` when the token is revoked or expires."
       parameters:
         - {name: graph, in: query, description: "Also sends what changes in these graphs, at most 20, with commas between their names", schema: {type: string}}
         - {name: Last-Event-ID, in: header, description: "The last `id` of the stream before", schema: {type: string}}
@@ -1420,7 +1420,7 @@ paths:
     post:
       tags: [Storage]
       operationId: backup
-      description: "Backs up the store, as it is at one timestamp, into a folder on the node's machine. The node keeps running. `hedgerow backup restore` creates a data directory from it. This needs the right to administer all graphs."
+      description: "Backs up the store, as it is at one timestamp, into a folder on the server's machine. The server keeps running. `hedgerow backup restore` creates a data directory from it. This needs the right to administer all graphs."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateBackup"}}}}
@@ -1487,7 +1487,7 @@ paths:
     post:
       tags: [Archive]
       operationId: backUpCell
-      description: "Backs the cell of this node up to the archive location now, incrementally."
+      description: "Backs the cell of this server up to the archive location now, incrementally."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
@@ -1496,7 +1496,7 @@ paths:
     get:
       tags: [Archive]
       operationId: listBackups
-      description: "The archived backups of the graphs that have had a name, or else those of this node's cell."
+      description: "The archived backups of the graphs that have had a name, or else those of this server's cell."
       parameters:
         - {name: graph, in: query, description: "A name", schema: {type: string}}
       responses:
@@ -1518,7 +1518,7 @@ paths:
     post:
       tags: [Archive]
       operationId: checkCellBackup
-      description: "The same check for a backup of this node's cell."
+      description: "The same check for a backup of this server's cell."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CheckBackup"}}}}
@@ -1529,7 +1529,7 @@ paths:
     post:
       tags: [Archive]
       operationId: restoreBackup
-      description: "Creates a graph in this node's cell from a backup. It has a new id, and the same commit ids."
+      description: "Creates a graph in this server's cell from a backup. It has a new id, and the same commit ids."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RestoreBackup"}}}}
@@ -1540,7 +1540,7 @@ paths:
     get:
       tags: [Archive]
       operationId: checkArchive
-      description: "Reads the index of each hibernated graph of this node's cell, and the newest manifest of each series of backups, and looks for their objects in a listing. Lists the keys that they need."
+      description: "Reads the index of each hibernated graph of this server's cell, and the newest manifest of each series of backups, and looks for their objects in a listing. Lists the keys that they need."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ArchiveStatus"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2134,7 +2134,7 @@ paths:
     post:
       tags: [Table]
       operationId: createKey
-      description: "Creates an access key for the DynamoDB API. Only this response contains the secret. A repeated request with the same Idempotency-Key gets the response without it. Tables belong to the node, not to a tenant. This needs the right to administer all graphs."
+      description: "Creates an access key for the DynamoDB API. Only this response contains the secret. A repeated request with the same Idempotency-Key gets the response without it. Tables belong to the server, not to a tenant. This needs the right to administer all graphs."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateKey"}}}}
@@ -2156,7 +2156,7 @@ paths:
     get:
       tags: [Node]
       operationId: version
-      description: "Shows the versions of the node and its parts."
+      description: "Shows the versions of the server and its parts."
       security: []
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Version"}}}}
@@ -2165,7 +2165,7 @@ paths:
     get:
       tags: [Node]
       operationId: health
-      description: "Fails only if the node needs a restart: after an I/O error of its log, or if its requests make no progress."
+      description: "Fails only if the server needs a restart: after an I/O error of its log, or if its requests make no progress."
       security: []
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Health"}}}}
@@ -2174,7 +2174,7 @@ paths:
     get:
       tags: [Node]
       operationId: readiness
-      description: "Succeeds while the node accepts requests."
+      description: "Succeeds while the server accepts requests."
       security: []
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Health"}}}}
@@ -2361,7 +2361,7 @@ components:
         version: {type: integer, description: "0 before the first"}
         text: {type: string, description: "In YAML, as it was applied"}
         changes: {type: array, items: {type: string}, description: "Of an application or its preview: the rules and groups that differ"}
-        unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm it. It holds for them after `registry-grace` at the latest."}
+        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm it. It holds for them after `registry-grace` at the latest."}
     AcquireLock:
       description: "A claim, or its renewal when the request has a token."
       type: object
@@ -2405,12 +2405,12 @@ components:
         ifDecisions: {type: string, description: "The `decisions` that the caller has seen. It is needed if the effect has changed since the review was opened, or if others have decided about conflicts."}
       additionalProperties: false
     ArchiveStatus:
-      description: "What a node can read of the archives of its cell."
+      description: "What a server can read of the archives of its cell."
       type: object
       required: [keys, neededKeys, plaintext, checked, skipped, problems]
       properties:
         location: {type: string, description: "Absent without the setting `archive-location`"}
-        keys: {type: array, items: {type: string}, description: "The ids of the node's keys; the first one writes"}
+        keys: {type: array, items: {type: string}, description: "The ids of the server's keys; the first one writes"}
         neededKeys: {type: array, items: {type: string}, description: "Those of the cell's hibernated graphs and backups, and of the backups of its graphs"}
         plaintext: {type: boolean, description: "Whether some of these are not encrypted"}
         checked: {type: integer, description: "The number of checks: one for each hibernated graph and series of backups, and one for writes"}
@@ -2437,7 +2437,7 @@ components:
         time: {type: string, format: date-time}
         cell: {type: string}
         user: {type: string, description: "The name, or the id after the deletion of the user"}
-        client: {type: string, description: "The name of the token or agent, or of the rule or work of the node that has acted"}
+        client: {type: string, description: "The name of the token or agent, or of the rule or work of the server that has acted"}
         token: {type: string, description: "Its id, or that of the session"}
         address: {type: string, description: "Of the client"}
         action: {type: string}
@@ -2456,7 +2456,7 @@ components:
         more: {type: boolean, description: "Whether the cells that have answered have further entries now"}
         silentCells: {type: array, items: {type: string}, description: "Did not answer. The cursor keeps their positions."}
     Backup:
-      description: "A backup on the node's machine, and the newest transaction in it."
+      description: "A backup on the server's machine, and the newest transaction in it."
       type: object
       required: [folder, commit, at, bytes]
       properties:
@@ -2738,7 +2738,7 @@ components:
       properties:
         name: {type: string}
         id: {type: string, description: "By which the audit log finds its entries, also after its deletion"}
-        unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest."}
+        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the change. It holds for them after `registry-grace` at the latest."}
     CheckBackup:
       description: "A request to check an archived backup."
       type: object
@@ -3309,7 +3309,7 @@ components:
         lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}, description: "By a prefix of names, for branches that do not set it themselves. The longest one applies."}
         captions: {type: object, additionalProperties: {type: string}, description: "By label: the property that names its nodes"}
     GraphStorage:
-      description: "The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old."
+      description: "The retention of a graph, and its size on the server that answers. The sizes of a large graph can be some minutes old."
       type: object
       required: [graph, stateBytes, historyBytes, diskBytes]
       properties:
@@ -3329,7 +3329,7 @@ components:
         committed: {type: integer, description: "The index of the newest committed log entry"}
         replicas: {type: array, items: {$ref: "#/components/schemas/Replica"}}
     Health:
-      description: "Whether the node is alive or accepts requests, and the checks that decide it."
+      description: "Whether the server is alive or accepts requests, and the checks that decide it."
       type: object
       required: [status]
       properties:
@@ -3356,7 +3356,7 @@ components:
         sync: {type: boolean, default: false, description: "Whether the load deletes the rows that the files lack, in the types that they have"}
         nulls: {type: array, items: {type: string}, description: "Words that mean null in every column, also in strings"}
         decimalMark: {type: string, enum: [POINT, COMMA], description: "For numbers such as 1.605 that can be read both ways; by default, other values must show it"}
-        sent: {type: integer, description: "The number of files that the caller has sent. If the node has another number, as after a failover, the request fails with `not_found`"}
+        sent: {type: integer, description: "The number of files that the caller has sent. If the server has another number, as after a failover, the request fails with `not_found`"}
         by: {type: object, additionalProperties: {type: string}, description: "For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The graph remembers it"}
         source: {type: string, minLength: 1, maxLength: 255, description: "For files that describe a graph, the name under which the graph remembers their labels and types for a later sync; by default that of the first file or archive"}
       additionalProperties: false
@@ -3367,7 +3367,7 @@ components:
       properties:
         ended: {type: string, description: "Its id"}
     ImportFile:
-      description: "A file that the node has received."
+      description: "A file that the server has received."
       type: object
       required: [name, bytes]
       properties:
@@ -3511,7 +3511,7 @@ components:
         create: {type: boolean, default: false}
         message: {type: string, maxLength: 4096}
         "on": {type: string, description: "A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs"}
-        preview: {type: boolean, default: false, description: "With `on`: whether the node only reports the changes, and keeps the files"}
+        preview: {type: boolean, default: false, description: "With `on`: whether the server only reports the changes, and keeps the files"}
       additionalProperties: false
     LoadedImport:
       description: "The result of a load, with the id of the review that it opened."
@@ -3777,7 +3777,7 @@ components:
         graph: {type: string}
         branch: {type: string}
         commits: {type: array, items: {$ref: "#/components/schemas/NodeChange"}}
-        complete: {type: boolean, description: "Whether the node keeps all of its changes; older ones can be gone"}
+        complete: {type: boolean, description: "Whether the server keeps all of its changes; older ones can be gone"}
         next: {type: string, description: "The position of the next page, empty on the last one"}
     NodeType:
       description: "A node type. Nodes of a type without a key have generated ids."
@@ -4371,7 +4371,7 @@ components:
         commit: {type: string, description: "The newest commit of `from` when the author asked"}
         state: {type: string, enum: [open, returned, merged, closed], description: "`open`, `returned`, `merged` or `closed`"}
         returned: {$ref: "#/components/schemas/ReviewReturn", description: "The last time that a reviewer gave it back to its author"}
-        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in lists."}
+        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the server is too busy, and in lists."}
         endedBy: {type: string, description: "Who merged or closed it"}
         endedAt: {type: string, format: date-time}
         reason: {type: string, description: "Why it was closed without a merge"}
@@ -4465,7 +4465,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm the revocation. They refuse the token after `registry-grace` at the latest."}
+        unconfirmed: {type: array, items: {type: string}, description: "Servers that did not confirm the revocation. They refuse the token after `registry-grace` at the latest."}
     Row:
       description: "One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`."
       type: object
@@ -4706,7 +4706,7 @@ components:
         passwords: {type: boolean, description: "Whether the tenant has had users with a password"}
         provider: {$ref: "#/components/schemas/OidcClient"}
     SlowQueries:
-      description: "The queries that a node has run since its start, by their text."
+      description: "The queries that a server has run since its start, by their text."
       type: object
       required: [queries]
       properties:
@@ -4804,7 +4804,7 @@ components:
       type: object
       required: [address]
       properties:
-        address: {type: string, description: "`postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the node"}
+        address: {type: string, description: "`postgresql://USER@HOST/DATABASE`, `jdbc:DRIVER://USER@HOST:PORT/DATABASE`, `dynamodb://TABLE`, `s3://BUCKET/PREFIX`, or a directory of the server"}
         password: {type: string, description: "Stored encrypted, and never returned"}
         mode: {type: string, enum: [follow, refresh], description: "Default: `follow` for PostgreSQL and DynamoDB"}
         tables: {type: array, items: {type: string}, description: "Names or patterns such as `public.*`. Default: all"}
@@ -4819,11 +4819,11 @@ components:
         op: {type: string, enum: [keep, insert, delete]}
         text: {type: string}
     StartExport:
-      description: "An export that the node writes."
+      description: "An export that the server writes."
       type: object
       required: [to]
       properties:
-        to: {type: string, description: "An empty directory of the node, or `s3://BUCKET/PREFIX`, that its operator has allowed"}
+        to: {type: string, description: "An empty directory of the server, or `s3://BUCKET/PREFIX`, that its operator has allowed"}
         at: {type: string, description: "A view; main by default"}
         format: {type: string, description: "`parquet`, which is the default, or `csv`"}
       additionalProperties: false
@@ -5022,7 +5022,7 @@ components:
         users: {type: array, items: {$ref: "#/components/schemas/User"}}
         next: {type: string}
     Version:
-      description: "The versions of the node and its parts."
+      description: "The versions of the server and its parts."
       type: object
       required: [version, java, storage, startedAt]
       properties:

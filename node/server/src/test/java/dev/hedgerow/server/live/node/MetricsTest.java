@@ -45,8 +45,7 @@ class MetricsTest {
 
     @Test
     void pageAboutOperatingNamesExistingMetricsSettingsAndExitCodes() throws IOException {
-        String page =
-                Files.readString(Repository.file("docs/how-to/operations/operating-a-node.md"));
+        String page = Files.readString(Repository.file("docs/reference/server.md"));
         String settings = Files.readString(Repository.file("docs/reference/configuration.md"));
         var codes = new TreeSet<>(Set.of(0, 141));
         Stream.of(Failure.Kind.values()).map(Failure.Kind::exitCode).forEach(codes::add);

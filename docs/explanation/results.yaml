@@ -1,0 +1,106 @@
+# The figures of README.md, performance.md and comparison.md. After a change: ./hedgerow test FiguresTest -Dgenerate
+#
+# All are from virtual machines with two cores, Linux on x86-64 and Java 25. `commit` is the version of Hedgerow.
+# A row has `ours` and `theirs` in one unit, or only their `ratio`. With a `summary`, it is also in the short table.
+
+tck:
+  date: "2027-01-01"
+  commit: "6f28175e2"
+  command: ./hedgerow test OpenCypherTest
+  result: Hedgerow passes 3,896 of the 3,897 scenarios of the openCypher TCK (1.0.0-M23).
+
+benchmarks:
+  bolt:
+    date: "2026-12-30"
+    commit: "40c10e17a"
+    peer: Neo4j 2026.10
+    command: "./hedgerow bench bolt --neo4j=NEO4J_HOME --python=venv/bin/python  # with neo4j and numpy"
+    jit: excluded
+    notes: >-
+      Each ratio is a geometric mean, with the best and the worst workload in brackets. Single workloads vary by a third between runs.
+      The small writes win only through the two that index a vector. The other six are at 0.9 to 1.5.
+      The worst batch is the one during which a compaction starts. The next, at 1.9, sets one property of relationships with vectors.
+    rows:
+      - {work: "reads (0.23 to 0.78)", ratio: 0.47, summary: "Reads over Bolt"}
+      - {work: "text and vector search (0.16 to 0.64)", ratio: 0.42}
+      - {work: "small writes (0.18 to 1.53)", ratio: 0.79}
+      - {work: "batches (0.73 to 2.96)", ratio: 1.28, summary: "Batched writes over Bolt"}
+      - {work: "16 concurrent writers (0.86 to 1.57)", ratio: 1.19}
+
+  ladybug:
+    date: "2027-01-01"
+    commit: "6f28175e2"
+    peer: LadybugDB 0.22
+    command: "./hedgerow bench ladybug --python=venv/bin/python  # with ladybug"
+    jit: included
+    notes: >-
+      LadybugDB does not finish two everyday queries within 5 s, and those are not in the mean. The ratio of a query adds 1 ms to both sides.
+      Between runs, a single query varies by up to a factor of two, and the everyday mean between 0.22 and 0.29.
+    rows:
+      - {work: "everyday queries, geometric mean", ratio: 0.251, summary: "Everyday graph queries"}
+      - {work: "`range_wide`, a filtered scan (4.2 ms against 2.6 ms)", ratio: 1.46}
+      - {work: "LSQB, geometric mean", ratio: 0.134}
+      - {work: "LSQB q9 (33 ms against 12 ms)", ratio: 2.66}
+      - {work: "the load of the social graph, with the first query (19.6 s against 4.9 s)", ratio: 4.0, summary: "A load of 2.4 million relationships"}
+
+  cypher:
+    date: "2027-01-01"
+    commit: "6f28175e2"
+    peer: DuckDB 2.0
+    command: "./hedgerow bench cypher"
+    jit: excluded
+    notes: >-
+      Each figure is the median of five rounds, after a warm-up in which the compiler does its work.
+    rows:
+      - {work: "lookup by key", ours: 0.003 ms, theirs: 0.483 ms}
+      - {work: "neighbours", ours: 0.005 ms, theirs: 0.899 ms}
+      - {work: "two hops, distinct", ours: 0.007 ms, theirs: 1.5 ms}
+      - {work: "three hops, distinct", ours: 0.027 ms, theirs: 2.85 ms}
+      - {work: "groups of all nodes", ours: 3.98 ms, theirs: 7.32 ms}
+      - {work: "groups of a tenth of the relationships", ours: 16.4 ms, theirs: 18.2 ms}
+      - {work: "all paths of two hops, counted", ours: 7.14 ms, theirs: 200 ms}
+
+  library:
+    date: "2027-01-01"
+    commit: "6f28175e2"
+    peer: LadybugDB 0.22
+    command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
+    jit: included
+    notes: >-
+      Each figure is the median of three new processes.
+    rows:
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.30 s, theirs: 0.10 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 1.42 s, theirs: 0.10 s}
+      - {work: "memory at that point (typed)", ours: 219 MB, theirs: 87 MB}
+      - {work: "memory at that point (open)", ours: 225 MB, theirs: 87 MB}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 3.60 s, theirs: 0.36 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 10.65 s, theirs: 0.36 s, summary: "Python: a frame into an open graph"}
+      - {work: "the same frame out (typed)", ours: 0.76 s, theirs: 0.13 s}
+      - {work: "the same frame out (open)", ours: 0.93 s, theirs: 0.13 s}
+      - {work: "1,000 point queries (typed)", ours: 2.99 s, theirs: 0.11 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 2.73 s, theirs: 0.11 s}
+      - {work: "1,000 single inserts (typed)", ours: 4.46 s, theirs: 0.23 s}
+      - {work: "1,000 single inserts (open)", ours: 6.61 s, theirs: 0.23 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 15.17 s, theirs: 2.73 s}
+
+  trees:
+    date: "2027-01-01"
+    commit: "6f28175e2"
+    peer: DoltLite 0.51
+    command: "./hedgerow bench trees --python=venv/bin/python  # with doltlite"
+    jit: excluded
+    notes: >-
+      These are single runs. Hedgerow's time is that of the whole server, and DoltLite's is the time inside the library.
+    rows:
+      - {work: "search (typed)", ours: 18.95 s, theirs: 54.41 s}
+      - {work: "search (open)", ours: 23.65 s, theirs: 54.41 s, summary: "1,000 branches that each change little"}
+      - {work: "simulate (typed)", ours: 70.66 s, theirs: 235.04 s}
+      - {work: "simulate (open)", ours: 88.91 s, theirs: 235.04 s}
+      - {work: "clean (typed)", ours: 12.22 s, theirs: 6.23 s}
+      - {work: "clean (open)", ours: 9.14 s, theirs: 6.23 s}
+      - {work: "replay (typed)", ours: 3.37 s, theirs: 1.17 s}
+      - {work: "replay (open)", ours: 2.34 s, theirs: 1.17 s}
+      - {work: "migrate (typed)", ours: 48.29 s, theirs: 4.40 s}
+      - {work: "migrate (open)", ours: 91.86 s, theirs: 4.40 s, summary: "100 branches that each rewrite 30,000 rows"}
+      - {work: "chain (typed)", ours: 15.77 s, theirs: 12.17 s}
+      - {work: "chain (open)", ours: 16.04 s, theirs: 12.17 s}

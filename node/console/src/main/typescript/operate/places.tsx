@@ -1,0 +1,60 @@
+/** The views of the server that the side bar and the search offer. */
+import { useQuery } from "@tanstack/react-query";
+import { Activity, Gauge, KeyRound, ScrollText, Server, Table } from "lucide-react";
+import type { AccessKey, Cells, SignInOptions } from "../base/api";
+import { get, useCaller } from "../base/data";
+import { Problem } from "../base/request";
+import { dynamo } from "./data";
+
+/** Every server has the system tables, whose names begin with this. */
+const SYSTEM_TABLE = "hedgerow-";
+const STALE_MS = 60_000;
+
+/** A part that cannot answer counts as used, because that is when an operator looks for its view. */
+function useProbe(part: string, enabled: boolean, isUsed: (signal: AbortSignal) => Promise<boolean>): boolean {
+    const { data, error } = useQuery({
+        queryKey: ["in-use", part],
+        queryFn: ({ signal }) => isUsed(signal),
+        enabled,
+        staleTime: STALE_MS,
+    });
+    return enabled && (data ?? (error instanceof Problem && error.status >= 500));
+}
+
+/** Which optional parts are in use. It asks only what the caller may, because the audit log records each refusal. */
+export function usePartsInUse() {
+    const caller = useCaller().data;
+    const seesAll = caller !== undefined && !caller.graphs && !caller.branches;
+    const administers = seesAll && caller.right === "administer";
+    const operates = seesAll && caller.tenant === "default" && (administers || !caller.user);
+    const fleet = useProbe("fleet", operates, async (signal) => {
+        const { cells } = await get<Cells>("/v1/cells", signal);
+        return cells.length > 1 || cells.some((cell) => cell.members.length > 1);
+    });
+    const tables = useProbe("tables", operates, async (signal) => {
+        const { TableNames } = await dynamo<{ TableNames: string[] }>("ListTables", {}, signal);
+        return (
+            TableNames.some((name) => !name.startsWith(SYSTEM_TABLE)) ||
+            (administers && (await get<{ keys: AccessKey[] }>("/v1/keys?limit=1", signal)).keys.length > 0)
+        );
+    });
+    const users = useProbe("users", administers, async (signal) => {
+        const options = await get<SignInOptions>(`/v1/sign-in?tenant=${encodeURIComponent(caller!.tenant)}`, signal);
+        return options.passwords || options.provider !== undefined;
+    });
+    return { fleet, tables, users };
+}
+
+export function useServerPlaces() {
+    const { fleet, tables, users } = usePartsInUse();
+    return (
+        [
+            { view: "operations", text: "Operations", icon: <Activity />, isShown: true },
+            { view: "queries", text: "Query statistics", icon: <Gauge />, isShown: true },
+            { view: "fleet", text: "Fleet", icon: <Server />, isShown: fleet },
+            { view: "tables", text: "Tables", icon: <Table />, isShown: tables },
+            { view: "access", text: "Access", icon: <KeyRound />, isShown: true },
+            { view: "audit", text: "Audit log", icon: <ScrollText />, isShown: users },
+        ] as const
+    ).filter((place) => place.isShown);
+}
