@@ -94,6 +94,9 @@ def build(url):
     (SITE / "mkdocs.yml").write_text(yaml.safe_dump(config, sort_keys=False), "utf-8")
     if subprocess.run([sys.executable, "-B", "-m", "zensical", "build", "--strict"], cwd=SITE).returncode:
         sys.exit("hedgerow: the site was not built: correct the problems above")
+    # Angle brackets around an address are valid Markdown, but simple readers of llms.txt would keep them.
+    llms = SITE / "html/llms.txt"
+    llms.write_text(re.sub(r"]\(<(\S+)>\)", r"](\1)", llms.read_text("utf-8")), "utf-8")
 
 
 class QuietHandler(http.server.SimpleHTTPRequestHandler):

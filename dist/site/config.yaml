@@ -17,6 +17,7 @@ theme:
       scheme: slate
       toggle: {icon: lucide/moon, name: Switch to light}
 markdown_extensions:
+  - sane_lists
   - tables
   - pymdownx.highlight
   - pymdownx.superfences
@@ -38,3 +39,5 @@ plugins:
           show_root_heading: true
           show_signature_annotations: true
           show_source: false
+          show_attribute_values: false
+          signature_crossrefs: true

@@ -7,6 +7,7 @@ import griffe
 
 SOURCES = "clients/python/src"
 FIRST = ["local", "client", "graph", "result", "draft", "transaction", "reviews", "memory"]
+INTERNAL = {"AgentTokens", "ProgressBar"}
 TITLES = {"local": "Open a directory", "stored": "Stored queries", "pytest_plugin": "Fixtures for pytest"}
 
 
@@ -35,7 +36,7 @@ def pages(root):
         shown = [
             member
             for member in module.members.values()
-            if not member.is_alias and not member.is_private and not member.is_attribute
+            if not (member.is_alias or member.is_private or member.is_attribute or member.name in INTERNAL)
             if member.is_class or member in exported or name == "pytest_plugin"
         ]
         if name == "local":

@@ -35,21 +35,17 @@ def type_of(schema):
     return text + (f" ({', '.join(rest)})" if rest else "")
 
 
-def table(head, rows):
-    lines = [head, ["---"] * len(head), *rows] if rows else []
-    return "\n".join("| " + " | ".join(" ".join(cell.split()) for cell in line) + " |" for line in lines)
-
-
-def named(name, is_required):
-    return f"`{name}`" + (" (required)" if is_required else "")
+def item(name, facts, part):
+    """An entry of a list, which a phone shows better than a table."""
+    meaning = " ".join(part.get("description", "").split())
+    return f"- **`{name}`**: {', '.join(filter(None, facts))}. {meaning}"
 
 
 def fields(schema):
-    rows = [
-        [named(name, name in schema.get("required", [])), type_of(field), field.get("description", "")]
+    return "\n".join(
+        item(name, [type_of(field), name in schema.get("required", []) and "required"], field)
         for name, field in schema.get("properties", {}).items()
-    ]
-    return table(["field", "type", "meaning"], rows)
+    )
 
 
 def contents(body):
@@ -67,19 +63,18 @@ def endpoint(components, method, path, operation):
     yield operation.get("description", "")
     if operation.get("security") == []:
         yield "This request needs no token."
-    parameters = [
-        [named(each["name"], each.get("required")), each["in"], type_of(each["schema"]), each.get("description", "")]
-        for each in map(resolved, operation.get("parameters", []))
-    ]
-    yield table(["parameter", "in", "type", "meaning"], parameters)
+    if "parameters" in operation:
+        yield "Parameters:\n\n" + "\n".join(
+            item(each["name"], [type_of(each["schema"]), "in the " + each["in"], each.get("required") and "required"], each)
+            for each in map(resolved, operation["parameters"])
+        )
     if body := operation.get("requestBody"):
         yield f"The body is {contents(body)}."
         yield fields(resolved(next(iter(body["content"].values())).get("schema", {})))
-    responses = [
-        [status.replace("default", "other"), contents(resolved(each)), resolved(each)["description"]]
+    yield "Responses:\n\n" + "\n".join(
+        item(status.replace("default", "4xx, 5xx"), [contents(resolved(each))], resolved(each))
         for status, each in operation["responses"].items()
-    ]
-    yield table(["status", "response", "meaning"], responses)
+    )
 
 
 def pages(root):

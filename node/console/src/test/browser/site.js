@@ -17,6 +17,12 @@ await step("the search finds a guide, a Python method and an endpoint", async ()
     }
 });
 
+await step("the button of an example copies only its commands", async () => {
+    await page.goto(`${SITE_URL}docs/tutorial/installing/`);
+    await page.locator(".highlight", { hasText: "--version" }).getByTitle("Copy to clipboard").click();
+    assert.equal((await page.evaluate(() => navigator.clipboard.readText())).trim(), "hedgerow --version");
+});
+
 await step("a reader switches to the dark theme", async () => {
     await page.goto(SITE_URL);
     await page.getByTitle("Switch to dark").click();

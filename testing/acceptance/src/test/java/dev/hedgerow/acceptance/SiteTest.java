@@ -32,11 +32,18 @@ final class SiteTest {
 
     @BeforeAll
     static void serve() throws IOException {
-        server = new ProcessBuilder(Repository.file("hedgerow").toString(), "docs", "--port", "0")
-                .redirectErrorStream(true).start();
-        url = server.inputReader(UTF_8).lines().peek(System.out::println)
-                .flatMap(line -> SERVED.matcher(line).results())
-                .findFirst().orElseThrow(() -> new AssertionError("The site was not built; see above")).group(1);
+        server =
+                new ProcessBuilder(Repository.file("hedgerow").toString(), "docs", "--port", "0")
+                        .redirectErrorStream(true)
+                        .start();
+        url =
+                server.inputReader(UTF_8)
+                        .lines()
+                        .peek(System.out::println)
+                        .flatMap(line -> SERVED.matcher(line).results())
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError("The site was not built; see above"))
+                        .group(1);
     }
 
     @AfterAll
@@ -53,18 +60,28 @@ final class SiteTest {
     @Test
     void llmsTxtLeadsToGuidesDocstringsAndEndpoints() throws IOException {
         var all = new StringBuilder();
-        for (var link : Pattern.compile("]\\((\\S+)\\)").matcher(get(url + "llms.txt")).results().toList()) {
+        for (var link :
+                Pattern.compile("]\\((\\S+)\\)")
+                        .matcher(get(url + "llms.txt"))
+                        .results()
+                        .toList()) {
             all.append(get(link.group(1)));
         }
 
-        assertThat(List.of("# Back up and restore", "Opens the database in a directory", "The head of the merged branch", "POST /v1/graphs/{graph}/rename"))
+        assertThat(
+                        List.of(
+                                "# Back up and restore",
+                                "Opens the database in a directory",
+                                "The head of the merged branch",
+                                "POST /v1/graphs/{graph}/rename"))
                 .allMatch(all.toString()::contains);
         assertThat(all.indexOf(":meth:")).isNegative();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"docs/missing.md", "docs/README.md#missing"})
-    void brokenLinkFailsTheBuild(String link, @TempDir Path clone) throws IOException, InterruptedException {
+    void brokenLinkFailsTheBuild(String link, @TempDir Path clone)
+            throws IOException, InterruptedException {
         for (String folder : List.of("clients", "node")) {
             Files.createSymbolicLink(clone.resolve(folder), Repository.file(folder));
         }
@@ -76,13 +93,21 @@ final class SiteTest {
         }
         Files.createDirectories(clone.resolve("docs/reference"));
         Files.writeString(clone.resolve("docs/reference/rest-api.md"), "# REST");
-        Files.writeString(clone.resolve("docs/README.md"), "## All\n\n- [REST](reference/rest-api.md): curl");
-        Files.writeString(clone.resolve("README.md"), "[good](docs/README.md#all) [bad](%s)".formatted(link));
+        Files.writeString(
+                clone.resolve("docs/README.md"), "## All\n\n- [REST](reference/rest-api.md): curl");
+        Files.writeString(
+                clone.resolve("README.md"), "[good](docs/README.md#all) [bad](%s)".formatted(link));
 
         String python = Repository.file("target/site-python/bin/python").toString();
-        Process build = new ProcessBuilder(python, site + "/build.py", "--url", url).redirectErrorStream(true).start();
+        Process build =
+                new ProcessBuilder(python, site + "/build.py", "--url", url)
+                        .redirectErrorStream(true)
+                        .start();
 
-        assertThat(build.getInputStream()).asString(UTF_8).contains("README.md").containsAnyOf(link, "anchor does not exist");
+        assertThat(build.getInputStream())
+                .asString(UTF_8)
+                .contains("README.md")
+                .containsAnyOf(link, "anchor does not exist");
         assertThat(build.waitFor()).isOne();
     }
 
