@@ -54,7 +54,8 @@ def unescape_bars(text):
 
 def read_index():
     """Returns the navigation and the sections of llms.txt, from the headings and lists of docs/README.md."""
-    tabs, sections = {"Home": [{"Hedgerow": "README.md"}, {"All pages": "docs/README.md"}]}, {}
+    tabs = {"Home": [{"Hedgerow": "README.md"}, {"All pages": "docs/README.md"}]}
+    sections = {"Home": ["README.md"]}
     for line in (ROOT / "docs/README.md").read_text("utf-8").splitlines():
         if line.startswith("## "):
             tab = line[3:]

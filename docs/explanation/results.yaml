@@ -35,9 +35,11 @@ benchmarks:
     jit: included
     notes: >-
       LadybugDB does not finish two everyday queries within 5 s, and those are not in the mean. The ratio of a query adds 1 ms to both sides.
+      The best run of a query is one in which the compiler has little left to do.
       Between runs, a single query varies by up to a factor of two, and the everyday mean between 0.22 and 0.29.
     rows:
-      - {work: "everyday queries, geometric mean", ratio: 0.251, summary: "Everyday graph queries"}
+      - {work: "everyday queries, geometric mean", ratio: 0.251, summary: "Everyday graph queries, best of up to 15 runs"}
+      - {work: "`key`, one node (0.6 ms in both)", ratio: 0.98}
       - {work: "`range_wide`, a filtered scan (4.2 ms against 2.6 ms)", ratio: 1.46}
       - {work: "LSQB, geometric mean", ratio: 0.134}
       - {work: "LSQB q9 (33 ms against 12 ms)", ratio: 2.66}
@@ -90,10 +92,10 @@ benchmarks:
     command: "./hedgerow bench trees --python=venv/bin/python  # with doltlite"
     jit: excluded
     notes: >-
-      These are single runs. Hedgerow's time is that of the whole server, and DoltLite's is the time inside the library.
+      Hedgerow wins two of the six workloads. These are single runs. Hedgerow's time is that of the whole server, and DoltLite's is the time inside the library.
     rows:
       - {work: "search (typed)", ours: 18.95 s, theirs: 54.41 s}
-      - {work: "search (open)", ours: 23.65 s, theirs: 54.41 s, summary: "1,000 branches that each change little"}
+      - {work: "search (open)", ours: 23.65 s, theirs: 54.41 s, summary: "1,000 branches, each with a write and a join"}
       - {work: "simulate (typed)", ours: 70.66 s, theirs: 235.04 s}
       - {work: "simulate (open)", ours: 88.91 s, theirs: 235.04 s}
       - {work: "clean (typed)", ours: 12.22 s, theirs: 6.23 s}

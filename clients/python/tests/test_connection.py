@@ -54,11 +54,11 @@ def test_wrong_token(node: Node) -> None:
 
 
 def test_wrong_address(node: Node, tmp_path: Path) -> None:
-    with pytest.raises(hedgerow.UnavailableError, match="No node answers at http://127.0.0.1:1 "):
+    with pytest.raises(hedgerow.UnavailableError, match="No server answers at http://127.0.0.1:1 "):
         hedgerow.connect("http://127.0.0.1:1", token="x")
     with pytest.raises(hedgerow.InvalidRequestError, match="'localhost:7420' is not the URL"):
         hedgerow.connect("localhost:7420")
-    with pytest.raises(hedgerow.UnavailableError, match="No node runs on the data directory"):
+    with pytest.raises(hedgerow.UnavailableError, match="No server runs on the data directory"):
         hedgerow.connect(data=tmp_path)
 
 

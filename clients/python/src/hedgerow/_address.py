@@ -101,7 +101,7 @@ def _find(
         )
     if data is not None:
         raise UnavailableError(
-            f"No node runs on the data directory {data}",
+            f"No server runs on the data directory {data}",
             code="unavailable",
             fix=f"start it with 'hedgerow up --data {data}'",
         )

@@ -31,7 +31,7 @@ def open(
     Raises:
         InvalidRequestError: It is a file, or a directory of something else.
         AccessError: You may not use the directory.
-        ConflictError: Its server runs with other settings, or a server or a Java program has it.
+        ConflictError: It is open with other settings, or by ``hedgerow up`` or a Java program.
         NodeError: The server did not start. The message has its reason.
     """
     texts = {name.replace("_", "-"): _text(name, value) for name, value in settings.items()}

@@ -248,7 +248,7 @@ class Transport:
             )
         if not arrived:
             return UnavailableError(
-                f"No node answers at {', '.join(self.address.urls)} ({error})",
+                f"No server answers at {', '.join(self.address.urls)} ({error})",
                 code="unavailable",
                 fix="start one with 'hedgerow up', or check the address",
                 key=call.key,

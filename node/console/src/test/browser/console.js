@@ -264,6 +264,18 @@ await step("fleet, tables and audit log are offered only once they are in use", 
     await expect("Tables", "Audit log");
 });
 
+await step("the side bar asks nothing that the administrator of one graph may not", async () => {
+    await api("POST", "/v1/policy", { text: "rules: [{id: own, user: ida, graphs: [supply], actions: [administer]}]" });
+    const { token } = await api("POST", "/v1/sign-in", { user: "ida", password: "a long password" });
+    const other = await context.browser().newPage({ extraHTTPHeaders: { Authorization: `Bearer ${token}` } });
+    const asked = [];
+    other.on("request", (request) => /v1\/(cells|tables|keys)/.test(request.url()) && asked.push(request.url()));
+    await other.goto(link("/"));
+    await other.getByRole("main").getByText("supply").first().waitFor();
+    await other.close();
+    assert.deepEqual(asked, []);
+});
+
 await step("a token is shown once, and revoked", async () => {
     await page.goto(link("/access"));
     await page.getByRole("button", { name: "Create a token" }).click();

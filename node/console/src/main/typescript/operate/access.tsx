@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { KeyRound, Trash2 } from "lucide-react";
 import type { AccessKey, Token } from "../base/api";
 import { client, useCaller } from "../base/data";
-import { Button, CopyButton, Failure, Loaded, Time } from "../base/parts";
+import { Button, CopyButton, Failure, Link, Loaded, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
@@ -219,7 +219,16 @@ export function AccessView() {
     const administers = caller?.right === "administer";
     const inUse = usePartsInUse();
     return (
-        <Page title="Access">
+        <Page
+            title="Access"
+            actions={
+                administers && (
+                    <Link to={{ view: "audit" }} className="button">
+                        Audit log
+                    </Link>
+                )
+            }
+        >
             {caller?.grants && <Grants of={caller.grants} />}
             <h2 className="with-action">
                 Tokens <span className="muted">for the REST API, the console and agents</span>

@@ -1,7 +1,7 @@
 /** The views of the server that the side bar and the search offer. */
 import { useQuery } from "@tanstack/react-query";
 import { Activity, Gauge, KeyRound, ScrollText, Server, Table } from "lucide-react";
-import type { AccessKey, Cells, SignInOptions } from "../base/api";
+import type { AccessKey, Cells, Self, SignInOptions } from "../base/api";
 import { get, useCaller } from "../base/data";
 import { Problem } from "../base/request";
 import { dynamo } from "./data";
@@ -21,12 +21,21 @@ function useProbe(part: string, enabled: boolean, isUsed: (signal: AbortSignal) 
     return enabled && (data ?? (error instanceof Problem && error.status >= 500));
 }
 
+/** A user's `right` is the highest on any graph, so only the grants tell whether it covers the tenant. */
+const isUnrestricted = ({ graphs, branches, user, grants = [] }: Self): boolean =>
+    !graphs &&
+    !branches &&
+    (!user ||
+        grants.some(
+            (each) => each.actions.includes("administer") && each.graphs.includes("*") && each.branches.includes("*"),
+        ));
+
 /** Which optional parts are in use. It asks only what the caller may, because the audit log records each refusal. */
 export function usePartsInUse() {
     const caller = useCaller().data;
-    const seesAll = caller !== undefined && !caller.graphs && !caller.branches;
+    const seesAll = caller !== undefined && isUnrestricted(caller);
     const administers = seesAll && caller.right === "administer";
-    const operates = seesAll && caller.tenant === "default" && (administers || !caller.user);
+    const operates = seesAll && caller.tenant === "default";
     const fleet = useProbe("fleet", operates, async (signal) => {
         const { cells } = await get<Cells>("/v1/cells", signal);
         return cells.length > 1 || cells.some((cell) => cell.members.length > 1);

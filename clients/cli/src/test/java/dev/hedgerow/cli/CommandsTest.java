@@ -550,7 +550,7 @@ class CommandsTest {
 
         assertThat(node.run(Map.of("HEDGEROW_URL", ""), "status", "--data", data)).isEqualTo(7);
         assertThat(err())
-                .contains("No node runs on the data directory " + data, "hedgerow up --data");
+                .contains("No server runs on the data directory " + data, "hedgerow up --data");
     }
 
     @Test

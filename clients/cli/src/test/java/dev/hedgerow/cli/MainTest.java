@@ -317,6 +317,6 @@ class MainTest {
         node.close();
 
         assertThat(run("status")).isEqualTo(7);
-        assertThat(err()).startsWith("hedgerow: No node answers at http://127.0.0.1:");
+        assertThat(err()).startsWith("hedgerow: No server answers at http://127.0.0.1:");
     }
 }

@@ -55,8 +55,8 @@ final class OfflineCommands {
             return
 """
 Start it with: hedgerow up --data %s
-A cell of a fleet also needs --restore-as copy, or --restore-as cell, which keeps the fleet's tokens.
-Otherwise the node writes a new administrator's token at its first start. %s\
+The server writes a new administrator's token at its first start. %s
+Only in a fleet: add --restore-as copy, or --restore-as cell, which keeps the fleet's tokens instead.\
 """
                     .formatted(
                             data,

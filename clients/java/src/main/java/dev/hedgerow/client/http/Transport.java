@@ -333,7 +333,7 @@ public final class Transport {
         if (cause instanceof ConnectException) {
             return ClientException.local(
                     Failure.UNAVAILABLE,
-                    "No node answers at %s: start one with 'hedgerow up', or name its address with"
+                    "No server answers at %s: start one with 'hedgerow up', or name its address with"
                                     .formatted(url)
                             + " --url or HEDGEROW_URL",
                     cause);

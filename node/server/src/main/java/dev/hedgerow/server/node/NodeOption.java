@@ -252,7 +252,7 @@ public enum NodeOption {
             "embedding-hub",
             "https://huggingface.co",
             "a URL",
-            "The server from which the server downloads a model at its first use."),
+            "The hub from which the server downloads a model at its first use."),
     RETENTION_DAYS(
             "retention-days",
             "7",
