@@ -76,7 +76,7 @@ benchmarks:
       - {work: "memory at that point (typed)", ours: 219 MB, theirs: 87 MB}
       - {work: "memory at that point (open)", ours: 225 MB, theirs: 87 MB}
       - {work: "a frame of 200,000 rows in (typed)", ours: 3.60 s, theirs: 0.36 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 10.65 s, theirs: 0.36 s, summary: "Python: a frame into an open graph"}
+      - {work: "a frame of 200,000 rows in (open)", ours: 10.65 s, theirs: 0.36 s, summary: "Python: loading a pandas frame without a schema"}
       - {work: "the same frame out (typed)", ours: 0.76 s, theirs: 0.13 s}
       - {work: "the same frame out (open)", ours: 0.93 s, theirs: 0.13 s}
       - {work: "1,000 point queries (typed)", ours: 2.99 s, theirs: 0.11 s, summary: "Python: the first 1,000 point queries"}

@@ -113,7 +113,7 @@ async function photograph(browser, link, review) {
     await page.waitForTimeout(8_000);
     await save("console.png");
 
-    await page.setViewportSize({ width: 1440, height: 750 });
+    await page.setViewportSize({ width: 1280, height: 790 });
     await open(`/g/memory/reviews/${review}`);
     await page.getByText("as PDF by e-mail").first().waitFor();
     await page.locator(".small-drawing").waitFor();
