@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.RowSink;
 import dev.hedgerow.graph.Counts;
@@ -63,7 +64,12 @@ final class Batches implements PreparedQuery.Transactions {
         }
     }
 
+    private List<Notification> warnings(GraphVersion version) {
+        return plan.query().warnings(version.data().vocabulary(), call.request().parameters());
+    }
+
     private Update.Result runAll() {
+        List<Notification> before = warnings(plan.version());
         Clock clock = executor.environment().clock();
         long begun = clock.nanos();
         return executor.transactions()
@@ -86,17 +92,15 @@ final class Batches implements PreparedQuery.Transactions {
                             PreparedQuery.Summary own = last.summary();
                             return new Update.Result(
                                     new QueryAnswer(
-                                            answer.version(),
-                                            answer.columns(),
-                                            answer.rows(),
-                                            answer.truncated(),
-                                            committed,
-                                            (clock.nanos() - begun) / 1e6,
-                                            Optional.empty(),
-                                            plan.query()
-                                                    .warnings(
-                                                            answer.version().data().vocabulary(),
-                                                            call.request().parameters())),
+                                                    answer.version(),
+                                                    answer.columns(),
+                                                    answer.rows(),
+                                                    answer.truncated(),
+                                                    committed,
+                                                    (clock.nanos() - begun) / 1e6,
+                                                    Optional.empty(),
+                                                    warnings(answer.version()))
+                                            .withWarningsAlsoIn(before),
                                     new PreparedQuery.Summary(
                                             own.peakBytes(),
                                             rest.counters().plus(own.counters()),

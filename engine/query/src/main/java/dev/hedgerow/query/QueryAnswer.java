@@ -82,6 +82,24 @@ public record QueryAnswer(
                 List.of());
     }
 
+    /**
+     * Keeps the warnings that also held before the statement. It can have deleted the last node of
+     * a label, which is no misspelling.
+     */
+    QueryAnswer withWarningsAlsoIn(List<Notification> before) {
+        List<Notification> lasting =
+                warnings.stream()
+                        .filter(now -> before.stream().anyMatch(then -> isSame(now, then)))
+                        .toList();
+        return new QueryAnswer(
+                version, columns, rows, truncated, committed, milliseconds, command, lasting);
+    }
+
+    /** The messages can suggest different names. */
+    private static boolean isSame(Notification a, Notification b) {
+        return a.kind() == b.kind() && a.line() == b.line() && a.column() == b.column();
+    }
+
     /** The newest commit that the result contains. */
     public CommitTimestamp commit() {
         return committed.map(WriteOutcome.Committed::commit).orElseGet(version::commit);

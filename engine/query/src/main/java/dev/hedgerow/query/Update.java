@@ -195,6 +195,12 @@ final class Update {
         rows.settle();
         var answer =
                 QueryAnswer.of(changes.version(), call, query, rows, (clock.nanos() - begun) / 1e6);
+        if (!answer.warnings().isEmpty()) {
+            answer =
+                    answer.withWarningsAlsoIn(
+                            query.warnings(
+                                    version.data().vocabulary(), call.request().parameters()));
+        }
         return new Draft.Executed<>(
                 new Result(answer, summary, rows.bytes()), changes, summary.writes(), rows.bytes());
     }

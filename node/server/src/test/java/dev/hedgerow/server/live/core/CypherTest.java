@@ -344,4 +344,25 @@ class CypherTest {
         assertThat(read.json().at("/warnings/0").asString())
                 .isEqualTo("1:10: The label 'Persn' does not exist; did you mean `Person`?");
     }
+
+    @Test
+    void nameThatAStatementRemovesIsNoWarning() {
+        server.post("/v1/graphs", Map.of("name", "emptied", "schema", "open"));
+        String path = "/v1/graphs/emptied/query";
+        for (String removal : List.of("DELETE a", "CALL (a) { DELETE a } IN TRANSACTIONS")) {
+            server.post(path, Map.of("cypher", "CREATE (:Airport {name: 'Abilene'})"));
+
+            var removed =
+                    server.post(
+                            path,
+                            Map.of(
+                                    "cypher",
+                                    "MATCH (a:Airport|Harbour {name: 'Abilene'}) " + removal));
+
+            assertThat(removed.json().path("warnings").toString())
+                    .as(removed.body())
+                    .contains("Harbour")
+                    .doesNotContain("Airport", "name");
+        }
+    }
 }
