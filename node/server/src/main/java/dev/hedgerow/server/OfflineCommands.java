@@ -55,6 +55,7 @@ final class OfflineCommands {
             return
 """
 Start it with: hedgerow up --data %s
+Or give that directory to --open or hedgerow.open.
 The server writes a new administrator's token at its first start. %s
 Only in a fleet: add --restore-as copy, or --restore-as cell, which keeps the fleet's tokens instead.\
 """

@@ -25,7 +25,9 @@ public final class HelpLayout {
                             "demo up import status use help",
                             "version completion"),
                     new Section(
-                            "Graphs and data", "graph schema load export", "mutate update erase"),
+                            "Graphs and data",
+                            "graph schema load export backup",
+                            "mutate update erase"),
                     new Section(
                             "Queries", "query shell search show", "find stored analyze queries"),
                     new Section(
@@ -38,8 +40,7 @@ public final class HelpLayout {
                             "mcp memory console token",
                             "login logout user policy oidc audit"),
                     new Section("DynamoDB API", "", "table"),
-                    new Section(
-                            "Servers", "backup doctor", "config operation cluster fleet tenant"));
+                    new Section("Servers", "", "doctor config operation cluster fleet tenant"));
 
     private static final String FIRST_STEPS =
             """
