@@ -36,7 +36,7 @@
  * graph 'vp' version                         the versions from which it was made: one, or two merged
  * graph 'vn' 0                               the newest indexed schema version, next number of a type
  * graph 'vn' type                            next numbers of a property and a rule, bit set of dropped properties
- * graph 'vd' (name) (definition)             the newest schema version that has added or changed such a part
+ * graph 'vo' type digest number              number: it was given to a PartOrigin with this SHA-256; type is 0 for a type
  * graph 'b' name                             number, schema version, actor, created,
  *                                            (base, parent) as (number, name, up to which stamp); () for main,
  *                                            whether it is protected, allows self-merges, is private,

@@ -355,16 +355,36 @@ class SchemaMigrationTest {
     }
 
     @Test
-    void logListsARowThatLosesItsValueThroughADroppedConversion() {
+    void mergeThatWouldLoseTheValuesOfAConvertedPropertyIsRejected() {
         String withSize = SCHEMA.replace("age:", "size: %s? @default(\"1\")  age:");
         test.migrate("dev", withSize.formatted("String"));
         var _ = pick(Source.CHERRY_PICK, test.graph.head("dev"));
         test.migrate(MAIN, SCHEMA);
         test.migrate("dev", withSize.formatted("I32"));
 
+        assertThatThrownBy(() -> merge("dev", MAIN))
+                .hasMessageContaining("both changed Person.size")
+                .hasMessageContaining("values would be lost");
+        assertThatThrownBy(() -> merge(MAIN, "dev")).hasMessageContaining("values would be lost");
+
+        var revert = MergeRequest.of(test.graph.head("dev").toString(), "dev", "ann");
+        var _ = test.graph.merge(revert.source(Source.REVERT));
+        assertThat(merge("dev", MAIN)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(test.property(MAIN, "ann", "size")).isEqualTo("1");
+    }
+
+    @Test
+    void conversionOfAPropertyThatTheTargetAddedAndDroppedMergesIfNoValueIsLost() {
+        String withSize = SCHEMA.replace("age:", "size: %s?  age:");
+        test.migrate(MAIN, withSize.formatted("String"));
+        test.migrate(MAIN, SCHEMA);
+        test.migrate("dev", withSize.formatted("String"));
+        test.commitTo("dev", test.person("ann", "size", "7"));
+        test.migrate("dev", withSize.formatted("I32"));
+
         assertThat(merge("dev", MAIN)).isInstanceOf(MergeOutcome.Merged.class);
 
-        assertThat(test.state(MAIN)).isNotEqualTo(test.state("dev"));
+        assertThat(test.state(MAIN)).isEqualTo(test.state("dev"));
         assertThat(test.graph.log(MAIN, Optional.empty(), 1).getFirst().counts().total())
                 .as("ann and bob")
                 .isEqualTo(2);

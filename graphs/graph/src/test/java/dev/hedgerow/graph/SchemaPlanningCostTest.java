@@ -115,7 +115,7 @@ class SchemaPlanningCostTest {
             // as release 0.1.0 has stored it
             var _ =
                     test.store.transact(tx -> {
-                        for (String kind : List.of("vn", "vd")) {
+                        for (String kind : List.of("vn", "vo")) {
                             tx.deleteRange(
                                     KeyRange.below(
                                             GraphKeys.GRAPH,

@@ -34,7 +34,7 @@ public record EdgeType(
      *
      * @param name the relationship type in Cypher
      * @param id the same for all pairs of the declaration. {@link Schema} makes it the lowest of
-     *     their numbers, so that branches agree on it.
+     *     their numbers.
      * @param sourceInterfaces the interfaces that it names as sources
      * @param targetInterfaces the interfaces that it names as targets
      */

@@ -1,11 +1,13 @@
 package dev.hedgerow.schema;
 
-import java.util.List;
+import java.util.OptionalInt;
 
 /**
- * The schemas of a graph, as seen from one branch. Parts that another branch has added can be
- * shared with it. Parts that this branch has had and dropped cannot: its rows may still have their
- * values.
+ * The numbers that a new schema version of one branch may use.
+ *
+ * <p>A graph interns each {@link PartOrigin}, so branches that add the same part get the same
+ * number. A branch never gets a number that it has had before, because its rows may still contain
+ * those values: it gets the next number of that origin, as does any branch with the same past.
  */
 public interface SchemaLineage {
     /** The newest version of any branch. */
@@ -17,21 +19,11 @@ public interface SchemaLineage {
     /** The first numbers that no version has given to parts of a type. */
     RowDefinition.NextNumbers next(EntityType type);
 
-    Schema version(int number);
+    /** The number for a new type; empty if it needs an unused one. */
+    OptionalInt typeNumber(PartOrigin origin);
 
-    /** Versions that can have a type with the same name and properties, oldest first. */
-    List<Schema> withType(EntityType type);
-
-    /**
-     * Versions that can have added or changed a property with this name and filler, oldest first.
-     */
-    List<Schema> withProperty(int type, Property property);
-
-    /** Whether the branch's schema, or one that it was made from, has the type. */
-    boolean hadType(int type);
-
-    /** The same for a property. */
-    boolean hadProperty(int type, int property);
+    /** The number for a new property of a type; empty if it needs an unused one. */
+    OptionalInt propertyNumber(int type, PartOrigin origin);
 
     /** The lineage of a graph with one version. */
     record Single(Schema schema) implements SchemaLineage {
@@ -51,28 +43,13 @@ public interface SchemaLineage {
         }
 
         @Override
-        public Schema version(int number) {
-            return schema;
+        public OptionalInt typeNumber(PartOrigin origin) {
+            return OptionalInt.empty();
         }
 
         @Override
-        public List<Schema> withType(EntityType type) {
-            return List.of();
-        }
-
-        @Override
-        public List<Schema> withProperty(int type, Property property) {
-            return List.of();
-        }
-
-        @Override
-        public boolean hadType(int type) {
-            return schema.find(type).isPresent();
-        }
-
-        @Override
-        public boolean hadProperty(int type, int property) {
-            return schema.find(type).flatMap(each -> each.shape().find(property)).isPresent();
+        public OptionalInt propertyNumber(int type, PartOrigin origin) {
+            return OptionalInt.empty();
         }
     }
 }

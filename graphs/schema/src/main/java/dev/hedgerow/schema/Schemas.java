@@ -126,7 +126,11 @@ public final class Schemas {
         return Printer.typeName(name);
     }
 
-    /** Encodes the schema with its numbers for storage. */
+    /**
+     * Encodes the schema with its numbers for storage.
+     *
+     * @throws HedgerowException SCHEMA_INVALID if two of its parts share a number
+     */
     public static Tuple encode(Schema schema) {
         return SchemaCodec.encode(schema);
     }
@@ -149,8 +153,8 @@ public final class Schemas {
     }
 
     /**
-     * {@link #evolve(Schema, Schema)} for a branch of a graph. A new part gets the number of an
-     * equal part of another branch, or an unused one.
+     * {@link #evolve(Schema, Schema)} for a branch of a graph. A new part gets the number of its
+     * {@link PartOrigin}, or an unused one.
      */
     public static Plan evolve(Schema current, Schema requested, SchemaLineage lineage) {
         if (current.isOpen() != requested.isOpen()) {

@@ -66,7 +66,8 @@ public final class JoinedRow {
         return merged;
     }
 
-    private static <K> Map<K, Object> joined(
+    /** Merges two maps entry by entry. */
+    public static <K> Map<K, Object> joined(
             Map<K, Object> base, Map<K, Object> one, Map<K, Object> other) {
         var keys = new LinkedHashSet<>(one.keySet());
         keys.addAll(other.keySet());
@@ -104,7 +105,8 @@ public final class JoinedRow {
         return joined;
     }
 
-    private static <K> Map<K, Object> agreed(Map<K, Object> left, Map<K, Object> right) {
+    /** Joins two maps whose base is unknown: whatever differs is unsettled. */
+    public static <K> Map<K, Object> agreed(Map<K, Object> left, Map<K, Object> right) {
         var joined = new LinkedHashMap<>(left);
         joined.putAll(right);
         joined.replaceAll(

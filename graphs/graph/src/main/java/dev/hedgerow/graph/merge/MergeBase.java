@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -106,9 +107,25 @@ public final class MergeBase {
 
     /** A state that both branches contain, or the merge of several such states. */
     sealed interface State {
+        /**
+         * A value in this state.
+         *
+         * @param read gives the value in the state of one branch
+         * @param join merges two different values
+         * @param withoutBase does so if their base is gone
+         */
+        <T extends @Nullable Object> T merge(
+                Function<BranchOverlay, T> read, Join<T> join, BinaryOperator<T> withoutBase);
+
+        /** The states of branches that it consists of, newest first. */
+        List<BranchOverlay> states();
+
         /** The values of a row in this state. */
-        @Nullable Map<Integer, Object> read(
-                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows);
+        default @Nullable Map<Integer, Object> read(
+                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows) {
+            return this.<@Nullable Map<Integer, Object>>merge(
+                    rows, JoinedRow::of, JoinedRow::withoutBase);
+        }
 
         /** Whether it is merged from several states. It can then have an edge without its end. */
         default boolean isVirtual() {
@@ -126,11 +143,22 @@ public final class MergeBase {
         }
     }
 
+    /** A three-way merge of values. */
+    @FunctionalInterface
+    interface Join<T extends @Nullable Object> {
+        T of(T base, T one, T other);
+    }
+
     private record Single(BranchOverlay layers) implements State {
         @Override
-        public @Nullable Map<Integer, Object> read(
-                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows) {
-            return rows.apply(layers);
+        public <T extends @Nullable Object> T merge(
+                Function<BranchOverlay, T> read, Join<T> join, BinaryOperator<T> withoutBase) {
+            return read.apply(layers);
+        }
+
+        @Override
+        public List<BranchOverlay> states() {
+            return List.of(layers);
         }
     }
 
@@ -150,39 +178,54 @@ public final class MergeBase {
             this.parts = parts;
         }
 
-        /** The recursion over the bases has its own stack, because it has no bound. */
         @Override
-        public @Nullable Map<Integer, Object> read(
-                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows) {
-            var known = new HashMap<Virtual, @Nullable Map<Integer, Object>>();
-            var open = new ArrayDeque<>(List.of(this));
-            while (!open.isEmpty()) {
-                open.element().join(rows, known).ifPresentOrElse(open::push, open::pop);
-            }
-            return known.get(this);
+        public List<BranchOverlay> states() {
+            return parts.stream().map(Candidate::layers).toList();
         }
 
-        /** Adds its row to the known ones, or returns a base whose row it needs first. */
-        private Optional<Virtual> join(
-                Function<BranchOverlay, @Nullable Map<Integer, Object>> rows,
-                Map<Virtual, @Nullable Map<Integer, Object>> known) {
-            Map<Integer, Object> row = rows.apply(parts.getFirst().layers());
-            for (int i = 1; i < parts.size(); i++) {
-                Map<Integer, Object> other = rows.apply(parts.get(i).layers());
-                if (Objects.equals(row, other)) {
+        /** The merge of the parts before {@code next}. */
+        private record Progress<T extends @Nullable Object>(Virtual state, int next, T value) {
+            boolean isDone() {
+                return next == state.parts.size();
+            }
+        }
+
+        private <T extends @Nullable Object> Progress<T> begin(Function<BranchOverlay, T> read) {
+            return new Progress<T>(this, 1, read.apply(parts.getFirst().layers()));
+        }
+
+        /** The recursion over the bases has its own stack, because it has no bound. */
+        @Override
+        public <T extends @Nullable Object> T merge(
+                Function<BranchOverlay, T> read, Join<T> join, BinaryOperator<T> withoutBase) {
+            var done = new HashMap<Virtual, Progress<T>>();
+            var waiting = new ArrayDeque<Progress<T>>();
+            Progress<T> at = begin(read);
+            while (!at.isDone() || !waiting.isEmpty()) {
+                Virtual state = at.state();
+                if (at.isDone()) {
+                    done.put(state, at);
+                    at = waiting.pop();
                     continue;
                 }
-                Optional<Virtual> base = bases.computeIfAbsent(i, this::base);
-                if (base.isPresent() && !known.containsKey(base.get())) {
-                    return base;
+                T value = at.value();
+                T other = read.apply(state.parts.get(at.next()).layers());
+                if (!Objects.equals(value, other)) {
+                    Virtual base = state.bases.computeIfAbsent(at.next(), state::base).orElse(null);
+                    Progress<T> known = base == null ? null : done.get(base);
+                    if (base != null && known == null) {
+                        waiting.push(at);
+                        at = base.begin(read);
+                        continue;
+                    }
+                    value =
+                            known == null
+                                    ? withoutBase.apply(value, other)
+                                    : join.of(known.value(), value, other);
                 }
-                row =
-                        base.isPresent()
-                                ? JoinedRow.of(known.get(base.get()), row, other)
-                                : JoinedRow.withoutBase(row, other);
+                at = new Progress<T>(state, at.next() + 1, value);
             }
-            known.put(this, row);
-            return Optional.empty();
+            return at.value();
         }
 
         private Optional<Virtual> base(int part) {
@@ -219,11 +262,17 @@ public final class MergeBase {
      * @return false if it stopped early
      */
     boolean eachChanged(Predicate<Ref> more) {
-        VersionVector since = ours;
-        if (best.size() > 1) {
-            // if several bases differ, a merge may have kept its own row, which is in no log
-            since = best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
+        if (best.size() == 1) {
+            return eachChanged(ours, more);
         }
+        // If several bases differ, a merge may have kept its own row, which is in no log.
+        VersionVector since =
+                best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
+        // Most of these rows are equal on both branches, and then no base has to be read.
+        return eachChanged(since, ref -> isSame(ref, target) || more.test(ref));
+    }
+
+    private boolean eachChanged(VersionVector since, Predicate<Ref> more) {
         boolean compares = hasSettled(since);
         var logs = new TreeMap<>(beyond(since));
         // Without a difference, only the logs tell an empty merge from one that is up to date.
@@ -278,19 +327,25 @@ public final class MergeBase {
 
     /** The rows that the merged branch and a base store with different values. */
     private boolean eachDifferent(Predicate<Ref> more) {
+        CommitTimestamp oldest = merged.head();
         for (Candidate base : best) {
             CommitTimestamp common = merged.lineage().commonUntil(base.layers().lineage());
+            oldest = oldest.min(common);
             Predicate<Ref> different = ref -> isSame(ref, base.layers()) || more.test(ref);
-            if (!History.eachChangedSince(merged, common, different)
-                    || !History.eachChangedSince(base.layers(), common, different)) {
+            if (!History.eachChangedSince(base.layers(), common, different)) {
                 return false;
             }
         }
-        return true;
+        return History.eachChangedSince(
+                merged,
+                oldest,
+                ref ->
+                        best.stream().allMatch(base -> isSame(ref, base.layers()))
+                                || more.test(ref));
     }
 
-    private boolean isSame(Ref ref, BranchOverlay base) {
-        return Arrays.equals(stored(merged, ref), stored(base, ref));
+    private boolean isSame(Ref ref, BranchOverlay other) {
+        return Arrays.equals(stored(merged, ref), stored(other, ref));
     }
 
     private static byte @Nullable [] stored(BranchOverlay branch, Ref ref) {
@@ -432,6 +487,10 @@ public final class MergeBase {
                         return Optional.empty();
                     }
                     best.add(candidate.get());
+                    if (best.size() > 1) {
+                        // each is asked about all others, so one scan is cheaper than the lookups
+                        var _ = candidate.get().known().upTo();
+                    }
                 }
             }
             return Optional.of(best);

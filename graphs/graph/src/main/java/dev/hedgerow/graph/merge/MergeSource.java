@@ -126,8 +126,8 @@ sealed interface MergeSource {
             theirs = BranchOverlay.of(context, named, top, target.past());
             from = request.part().isEmpty() ? named : theirs.recordOf(context.id(), named);
             theirsAt = top.stamp();
-            schema = SchemaMerge.of(target.catalog(), context, from, target.into());
             base = MergeBase.find(target.now(), target.past(), context, target.ours(), theirs);
+            schema = new SchemaMerge(context, target).merged(from, base.state());
         }
 
         private Reader earlier(CommitTimestamp commit) {
@@ -169,10 +169,11 @@ sealed interface MergeSource {
 
         /**
          * The commit records that the branch contains the other branch's commits, and its schema.
+         * It also replaces several merge bases by one.
          */
         @Override
         public boolean needsCommit(long changed) {
-            return changed > 0 || schema.isNewTo(target.into());
+            return changed > 0 || schema.isNewTo(target.into()) || base().isVirtual();
         }
 
         @Override
@@ -187,7 +188,7 @@ sealed interface MergeSource {
             var _ = MergeInputs.same(tx, context, from);
             Map<Long, CommitTimestamp> merges =
                     VersionVector.merged(target.now(), target.ours().space());
-            return SchemaMerge.of(tx, context, from, into).version() == schema.version()
+            return schema.isCurrent(tx, context, into)
                     && VersionVector.merged(tx, target.ours().space()).equals(merges);
         }
 
@@ -251,7 +252,7 @@ sealed interface MergeSource {
             theirState = reverts ? before : after;
             base = open(baseState);
             theirs = open(theirState);
-            schema = schema(target.catalog(), target.into());
+            schema = new SchemaMerge(context, target).picked(request, base, theirs, this::ancestor);
         }
 
         private CommitTimestamp previous() {
@@ -263,9 +264,14 @@ sealed interface MergeSource {
                     context, state.branch(), target.past().apply(state.at()), target.past());
         }
 
-        private SchemaMerge.Result schema(Reader reader, BranchRecord into) {
-            return SchemaMerge.picked(
-                    reader, context, request, into, base.schemaVersion(), theirs.schemaVersion());
+        /** The merge base of the target and the base. Fails with HISTORY_GONE. */
+        private MergeBase.State ancestor() {
+            if (ancestor == null) {
+                ancestor =
+                        MergeBase.find(target.now(), target.past(), context, target.ours(), base)
+                                .state();
+            }
+            return ancestor;
         }
 
         @Override
@@ -293,17 +299,8 @@ sealed interface MergeSource {
         /** Without the merge base, the row is a conflict. */
         private boolean isInherited(Ref ref) {
             try {
-                if (ancestor == null) {
-                    ancestor =
-                            MergeBase.find(
-                                            target.now(),
-                                            target.past(),
-                                            context,
-                                            target.ours(),
-                                            base)
-                                    .state();
-                }
-                return ancestor.read(state -> MergeSides.has(state, ref) ? Map.of() : null) != null;
+                return ancestor().read(state -> MergeSides.has(state, ref) ? Map.of() : null)
+                        != null;
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.HISTORY_GONE) {
                     throw e;
@@ -363,7 +360,7 @@ sealed interface MergeSource {
 
         @Override
         public boolean isCurrent(Transaction tx, BranchRecord into) {
-            return schema(tx, into).version() == schema.version();
+            return schema.isCurrent(tx, context, into);
         }
 
         @Override

@@ -2,9 +2,9 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.index.IndexBackfill;
+import dev.hedgerow.graph.merge.ThreeWaySchema.BothChanged;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.migration.SchemaMigration;
-import dev.hedgerow.graph.migration.ThreeWaySchema;
-import dev.hedgerow.graph.migration.ThreeWaySchema.BothChanged;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
@@ -14,7 +14,6 @@ import dev.hedgerow.graph.storage.SchemaVersions;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
@@ -22,16 +21,24 @@ import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 
 /** Finds the schema that a branch has after a merge, revert or cherry-pick. */
 final class SchemaMerge {
-    private SchemaMerge() {}
+    private final GraphContext context;
+    private final SchemaHistory history;
+    private final Reader reader;
+    private final BranchRecord into;
+    private final Schema ours;
+
+    SchemaMerge(GraphContext context, MergeSource.Target target) {
+        this.context = context;
+        history = context.history();
+        reader = target.catalog();
+        into = target.into();
+        ours = history.schema(into.schemaVersion());
+    }
 
     /**
      * The schema that a branch has after a merge.
@@ -53,6 +60,12 @@ final class SchemaMerge {
         /** Whether the branch has another schema. */
         boolean isNewTo(BranchRecord branch) {
             return version() != branch.schemaVersion();
+        }
+
+        /** Whether the branch still has the same schema, and no other change took the version. */
+        boolean isCurrent(Transaction tx, GraphContext graphContext, BranchRecord into) {
+            return into.schemaVersion() == before.version()
+                    && (!fresh || SchemaVersions.newest(tx, graphContext.id()) + 1 == version());
         }
 
         /** Migrates the branch to the schema, if it had another one. */
@@ -94,42 +107,32 @@ final class SchemaMerge {
     }
 
     /**
-     * @param reader sees all versions of the graph's schema
+     * The schema after the merge of a branch.
+     *
+     * @param base the same as for the rows
      * @throws HedgerowException WRONG_STATE if both branches changed the same part
      */
-    static Result of(
-            Reader reader, GraphContext graphContext, BranchRecord from, BranchRecord into) {
-        int ours = into.schemaVersion();
-        int theirs = from.schemaVersion();
-        Schema target = graphContext.rows(ours).schema();
-        Set<Integer> known = SchemaVersions.ancestors(reader, graphContext.id(), ours);
-        if (known.contains(theirs)) {
-            return new Result(target, graphContext.rows(ours), false, List.of());
+    Result merged(BranchRecord from, MergeBase.State base) {
+        Schema theirs = history.schema(from.schemaVersion());
+        if (theirs.version() == ours.version() || isOnly(theirs, base)) {
+            return existing(ours);
         }
-        Set<Integer> before = SchemaVersions.ancestors(reader, graphContext.id(), theirs);
-        if (before.contains(ours)) {
-            return new Result(target, graphContext.rows(theirs), false, List.of());
+        if (isOnly(ours, base) && !history.hasOutdatedEntries(ours.version(), theirs)) {
+            return existing(theirs);
         }
-        int base = newestCommon(known, before);
-        var merge =
-                new ThreeWaySchema(
-                        graphContext.rows(base).schema(),
-                        target,
-                        graphContext.rows(theirs).schema(),
-                        number -> firstVersion(graphContext, number));
-        int version = SchemaVersions.newest(reader, graphContext.id()) + 1;
         try {
-            Schema merged = merge.merged(version);
-            checkStored(merged);
-            checkDeclarations(merged);
-            merge.checkInputs(graphContext.history(), merged);
-            known.forEach(each -> checkDropped(graphContext.rows(each).schema(), target, merged));
-            before.forEach(each ->
-                    checkDropped(
-                            graphContext.rows(each).schema(),
-                            graphContext.rows(theirs).schema(),
-                            merged));
-            return new Result(target, new RowMapper(merged), true, List.of(ours, theirs));
+            ThreeWaySchema merge = threeWay(base, theirs);
+            Schema merged = checked(merge, merge.merged(nextVersion()));
+            // A version also records the past of both sides, so only a descendant can be reused.
+            if (isEqual(ours, merged) && history.contains(ours.version(), theirs.version())) {
+                return existing(ours);
+            }
+            if (isEqual(theirs, merged)
+                    && history.contains(theirs.version(), ours.version())
+                    && !history.hasOutdatedEntries(ours.version(), theirs)) {
+                return existing(theirs);
+            }
+            return fresh(merged, List.of(ours.version(), theirs.version()));
         } catch (BothChanged e) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -142,65 +145,103 @@ final class SchemaMerge {
      * The schema after a revert or cherry-pick: the target's, with the difference between the
      * states around the commit.
      *
+     * @param ancestor finds the merge base of the target and {@code base}
      * @throws HedgerowException WRONG_STATE if the target lacks what the commit builds on, or has
      *     changed the same part
      */
-    static Result picked(
-            Reader reader,
-            GraphContext graphContext,
+    Result picked(
             MergeRequest request,
-            BranchRecord into,
-            int base,
-            int theirs) {
-        RowMapper present = graphContext.rows(into.schemaVersion());
-        Schema target = present.schema();
-        Set<Integer> known = SchemaVersions.ancestors(reader, graphContext.id(), target.version());
-        int common = newestCommon(known, SchemaVersions.ancestors(reader, graphContext.id(), base));
-        Schema before = graphContext.rows(base).schema();
-        if (!hasOnlyGrown(graphContext.rows(common).schema(), before)) {
+            BranchOverlay base,
+            BranchOverlay picked,
+            Supplier<MergeBase.State> ancestor) {
+        Schema before = schemaOf(base);
+        Schema theirs = schemaOf(picked);
+        boolean reverts = request.source() == MergeRequest.Source.REVERT;
+        if (!reverts && !hasChangesOf(before, ancestor)) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "%s builds on a schema change that '%s' does not have: merge its branch instead"
                             .formatted(request.from(), into.name()));
         }
-        var unchanged = new Result(target, present, false, List.of());
-        if (base == theirs) {
-            return unchanged;
+        if (before.version() == theirs.version()) {
+            return existing(ours);
         }
-        var merge =
-                new ThreeWaySchema(
-                        before,
-                        target,
-                        graphContext.rows(theirs).schema(),
-                        number -> firstVersion(graphContext, number));
-        var history = graphContext.history();
         try {
-            Schema merged = merge.merged(SchemaVersions.newest(reader, graphContext.id()) + 1);
-            if (Schemas.compare(target, merged).isEmpty()) {
+            ThreeWaySchema merge = threeWay(MergeBase.State.of(base), theirs);
+            Schema merged = merge.merged(nextVersion());
+            if (isEqual(ours, merged)) {
                 // The drop of a property that the target has converted changes nothing here.
-                merge.checkInputs(history, target);
-                return unchanged;
+                merge.checkInputs(history, ours);
+                return existing(ours);
             }
-            // the entries of rules that come back are gone, so these get new numbers
-            Schema result =
-                    request.source() == MergeRequest.Source.REVERT
-                            ? Schemas.reverted(
-                                    merged,
-                                    target,
-                                    graphContext.schemaLineage(reader, target.version()))
-                            : merged;
-            checkNotErased(reader, graphContext, target, result);
-            checkStored(result);
-            checkDeclarations(result);
-            merge.checkInputs(history, result);
-            known.forEach(each -> checkDropped(graphContext.rows(each).schema(), target, result));
-            return new Result(target, new RowMapper(result), true, List.of(target.version()));
+            checkNotErased(reader, context, ours, merged);
+            return fresh(checked(merge, merged), List.of(ours.version()));
         } catch (BothChanged e) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "'%s' and '%s' both %s, or use 'schema apply' instead"
                             .formatted(request.from(), into.name(), e.getMessage()));
         }
+    }
+
+    /** Whether the target has all changes that led to a schema, except for additions. */
+    private boolean hasChangesOf(Schema other, Supplier<MergeBase.State> ancestor) {
+        if (history.contains(ours.version(), other.version())) {
+            return true;
+        }
+        try {
+            MergeBase.State base = ancestor.get();
+            return base.states().stream().allMatch(state -> hasOnlyGrown(schemaOf(state), other))
+                    || hasOnlyGrown(ours, threeWay(base, other).merged(nextVersion()));
+        } catch (BothChanged _) {
+            return false;
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            return hasOnlyGrown(ours, other);
+        }
+    }
+
+    private Schema schemaOf(BranchOverlay state) {
+        return history.schema(state.schemaVersion());
+    }
+
+    private boolean isOnly(Schema schema, MergeBase.State base) {
+        return base.states().stream().allMatch(state -> state.schemaVersion() == schema.version());
+    }
+
+    private ThreeWaySchema threeWay(MergeBase.State base, Schema theirs) {
+        return new ThreeWaySchema(new BaseSchema(base, this::schemaOf, ours, theirs), ours, theirs);
+    }
+
+    private int nextVersion() {
+        return SchemaVersions.newest(reader, context.id()) + 1;
+    }
+
+    private Schema checked(ThreeWaySchema merge, Schema merged) {
+        checkStored(merged);
+        checkDeclarations(merged);
+        merge.checkInputs(history, merged);
+        return merged;
+    }
+
+    private Result existing(Schema schema) {
+        return new Result(ours, context.rows(schema.version()), false, List.of());
+    }
+
+    /** An index that comes back gets a new number, because its old entries were not maintained. */
+    private Result fresh(Schema merged, List<Integer> parents) {
+        Schema result =
+                history.hasOutdatedEntries(ours.version(), merged)
+                        ? Schemas.reverted(
+                                merged, ours, context.schemaLineage(reader, ours.version()))
+                        : merged;
+        return new Result(ours, new RowMapper(result), true, parents);
+    }
+
+    private static boolean isEqual(Schema one, Schema other) {
+        return Schemas.compare(one, other).isEmpty();
     }
 
     /** Rows that have not changed are not checked again, so they would lack a required value. */
@@ -224,43 +265,10 @@ final class SchemaMerge {
         }
     }
 
-    private static int newestCommon(Set<Integer> versions, Set<Integer> others) {
-        return others.stream().filter(versions::contains).max(Integer::compare).orElseThrow();
-    }
-
     private static boolean hasOnlyGrown(Schema before, Schema after) {
         return before.version() == after.version()
                 || Schemas.compare(before, after).stream()
                         .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
-    }
-
-    /** A type as it was first declared: the base of two branches that both added it. */
-    private static EntityType firstVersion(GraphContext graphContext, int number) {
-        return IntStream.iterate(1, version -> version + 1)
-                .mapToObj(version -> graphContext.rows(version).schema().find(number))
-                .flatMap(Optional::stream)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** Checks for indexes that one side has deleted: their entries are outdated. */
-    private static void checkDropped(Schema before, Schema side, Schema merged) {
-        for (TypeRowCodec rows : new RowMapper(merged).all()) {
-            EntityType type = rows.type();
-            List<Integer> dropped = new ArrayList<>(entered(before, type));
-            dropped.removeAll(entered(side, type));
-            if (!Collections.disjoint(dropped, entered(merged, type))) {
-                throw new BothChanged("the rules of " + type.name());
-            }
-        }
-    }
-
-    /** The numbers of the type's indexes. A merge builds the entries of a unique rule again. */
-    private static List<Integer> entered(Schema schema, EntityType type) {
-        return schema.find(type.number()).map(EntityType::constraints).orElse(List.of()).stream()
-                .filter(Constraint.Index.class::isInstance)
-                .map(Constraint::number)
-                .toList();
     }
 
     /**

@@ -31,8 +31,9 @@
  * <h2>Order of calls</h2>
  *
  * <ol>
- *   <li>{@link Merger} begins a transaction. {@link MergeSource} finds base and theirs, and {@link
- *       SchemaMerge} the schema of the result, to which all three versions of a row are converted.
+ *   <li>{@link Merger} begins a transaction. {@link MergeSource} finds base and theirs. {@link
+ *       SchemaMerge} merges the schemas of the same three states, and all three versions of a row
+ *       are converted to the result.
  *   <li>The commit log lists the keys that theirs has changed since the base.
  *   <li>In a <i>small</i> merge, {@link MergePlan} merges these rows, and the same transaction
  *       checks the constraints and commits ({@link MergeCommit}). If ours is the base, the outcome

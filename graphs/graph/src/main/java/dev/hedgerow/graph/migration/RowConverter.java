@@ -29,7 +29,7 @@ public final class RowConverter {
     private final Map<Integer, Source> sources = new LinkedHashMap<>();
     private final Set<Integer> inputs = new HashSet<>();
     private final List<Property> missing = new ArrayList<>();
-    private boolean hasDroppedInput;
+    private final List<Input> dropped = new ArrayList<>();
 
     /**
      * Stands for a value that does not convert. It is a value, so that a merge can prefer the side
@@ -43,6 +43,9 @@ public final class RowConverter {
     private interface Source {
         @Nullable Object of(Map<Integer, Object> row);
     }
+
+    /** An input of a conversion, with the version of the type that was converted. */
+    private record Input(EntityType owner, Property property) {}
 
     /** The version of the type that rows have. */
     private record Origin(SchemaHistory history, int version, EntityType type) {}
@@ -93,7 +96,24 @@ public final class RowConverter {
 
     /** Whether a conversion gets null for an input that the rows have dropped. */
     public boolean hasDroppedInput() {
-        return hasDroppedInput;
+        return !dropped.isEmpty();
+    }
+
+    /**
+     * An input that the rows have dropped, and that can have a value in rows of another version. A
+     * merge would take the null for a change, and lose the converted value.
+     */
+    public Optional<Property> droppedValue(SchemaHistory history, int version, EntityType type) {
+        for (Input input : dropped) {
+            var other = new RowConverter(history, version, type, input.owner(), List.of());
+            Source source =
+                    other.input(
+                            new Origin(history, version, type), input.owner(), input.property());
+            if (!other.inputs.isEmpty() || source.of(Map.of()) != null) {
+                return Optional.of(input.property());
+            }
+        }
+        return Optional.empty();
     }
 
     /** The row with the input in place of each value that does not convert, for messages. */
@@ -148,7 +168,7 @@ public final class RowConverter {
         if (!wasDropped) {
             return source(origin, owner, property);
         }
-        hasDroppedInput = true;
+        dropped.add(new Input(owner, property));
         // What the dropped property was converted from is missing too.
         missing.addAll(
                 new RowConverter(

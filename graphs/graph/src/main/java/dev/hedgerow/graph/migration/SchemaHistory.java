@@ -1,11 +1,13 @@
 package dev.hedgerow.graph.migration;
 
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +40,7 @@ public final class SchemaHistory {
         this.expressions = expressions;
     }
 
-    Schema schema(int version) {
+    public Schema schema(int version) {
         return versions.apply(version);
     }
 
@@ -62,6 +64,30 @@ public final class SchemaHistory {
         Predicate<EntityType> has = each -> each.shape().find(property).isPresent();
         return schema(version).find(type).filter(has).isPresent()
                 || (wasDropped(type, property) && past(version, type).anyMatch(has));
+    }
+
+    /**
+     * Whether a branch with this version can have outdated entries of an index or unique rule of
+     * another schema, because it has had the same one and dropped it.
+     */
+    public boolean hasOutdatedEntries(int version, Schema other) {
+        return Stream.<EntityType>concat(other.nodes().stream(), other.edges().stream())
+                .anyMatch(type -> {
+                    var added = new HashSet<Constraint>(type.shape().indexes());
+                    added.addAll(type.shape().uniques());
+                    schema(version)
+                            .find(type.number())
+                            .ifPresent(own -> own.constraints().forEach(added::remove));
+                    return !added.isEmpty()
+                            && past(version, type.number())
+                                    .flatMap(old -> old.constraints().stream())
+                                    .anyMatch(added::contains);
+                });
+    }
+
+    /** Whether a version is the other one, or was derived from it. */
+    public boolean contains(int version, int other) {
+        return ancestors.computeIfAbsent(version, lineage::apply).contains(other);
     }
 
     /** Only a part that some branch has dropped is worth a search of the ancestors. */

@@ -257,13 +257,13 @@ public final class GraphKeys {
         return GRAPH.key(graph.value(), "vn", type);
     }
 
-    /** The newest schema version that has given a name this definition. */
-    static Key schemaDefinition(GraphId graph, Tuple name, Tuple definition) {
-        return GRAPH.key(graph.value(), "vd", name, definition);
+    /** A number that was given to a type, or to a property of a type, with this origin. */
+    static Key schemaOrigin(GraphId graph, int owner, byte[] digest, int number) {
+        return GRAPH.key(graph.value(), "vo", owner, digest, number);
     }
 
-    static KeyRange schemaDefinitions(GraphId graph, Tuple name) {
-        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "vd", name));
+    static KeyRange schemaOrigins(GraphId graph, int owner, byte[] digest) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "vo", owner, digest));
     }
 
     /** The fields after the number of the branch. */

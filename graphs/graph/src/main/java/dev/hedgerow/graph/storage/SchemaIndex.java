@@ -2,12 +2,11 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.schema.Constraint;
-import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.PartOrigin;
 import dev.hedgerow.schema.Property;
-import dev.hedgerow.schema.RowCodec;
+import dev.hedgerow.schema.RowDefinition;
+import dev.hedgerow.schema.RowDefinition.Conversion;
 import dev.hedgerow.schema.RowDefinition.NextNumbers;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaLineage;
@@ -17,20 +16,21 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A secondary index of the schema versions of a graph, so that a plan reads only those that matter
- * to it. It has the numbers that are taken, the parts that some version has dropped, and the
- * versions that define a part, by the hash of its name. Users of the index verify what they find.
+ * A secondary index of the schema versions of a graph, so that a plan reads no other versions. It
+ * has the numbers that are taken, the parts that some version has dropped, and the numbers that
+ * each {@link PartOrigin} was given.
  *
  * <p>The transaction that writes a version also indexes it. Versions that the index lacks, the
  * first one and those of earlier builds, are indexed in memory until then. Not thread-safe.
@@ -80,11 +80,12 @@ final class SchemaIndex {
     }
 
     private void add(Schema schema, List<Integer> parents) {
+        int firstNew = nextType;
         nextType = Math.max(nextType, schema.nextNumber());
         unwritten.put(GraphKeys.schemaNumbers(graph, WHOLE), Tuple.of(schema.version(), nextType));
         if (parents.isEmpty()) {
             if (schema.isOpen()) {
-                types(schema).forEach(type -> addNumbers(type, new BitSet()));
+                types(schema).forEach(type -> addNumbers(type, type.shape().next(), new BitSet()));
             }
             return;
         }
@@ -92,19 +93,48 @@ final class SchemaIndex {
             types(schema(parent)).forEach(old -> addDropped(old, schema.find(old.number())));
         }
         Schema parent = schema(parents.getFirst());
-        types(schema)
-                .forEach(type -> {
-                    Optional<EntityType> old = parent.find(type.number());
-                    if (old.filter(each -> each.shape().next().equals(type.shape().next()))
-                            .isEmpty()) {
-                        addNumbers(type, new BitSet());
-                    }
-                    if (!schema.isOpen()
-                            && !old.map(SchemaIndex::definition)
-                                    .equals(Optional.of(definition(type)))) {
-                        addDefinitions(schema.version(), old, type);
-                    }
-                });
+        for (EntityType type : types(schema).toList()) {
+            Optional<EntityType> old = parent.find(type.number()).or(() -> original(type));
+            if (old.isEmpty() && type.number() >= firstNew) {
+                addOrigin(WHOLE, PartOrigin.ofType(type), type.number());
+            }
+            if (old.filter(each -> each.shape().next().equals(type.shape().next())).isEmpty()) {
+                addProperties(old, type);
+                addNumbers(type, type.shape().next(), new BitSet());
+            }
+        }
+    }
+
+    /** The type with another key whose rows this one has copied. */
+    private Optional<EntityType> original(EntityType type) {
+        return Optional.ofNullable(type.shape().conversions().get(RowDefinition.ROWS))
+                .flatMap(copy -> schema(copy.from()).find(copy.replaces()));
+    }
+
+    /** Records the origins of the properties whose numbers no version has used before. */
+    private void addProperties(Optional<EntityType> old, EntityType type) {
+        int firstNew = next(type, old.map(this::next).orElse(NextNumbers.FIRST)).property();
+        EntityType owner = old.orElse(type);
+        for (Property property : type.properties()) {
+            if (property.number() >= firstNew) {
+                Conversion conversion = type.shape().conversions().get(property.number());
+                addOrigin(
+                        owner.number(),
+                        conversion == null
+                                ? PartOrigin.ofProperty(property)
+                                : PartOrigin.ofConversion(property, conversion, owner),
+                        property.number());
+            }
+        }
+    }
+
+    private void addOrigin(int owner, PartOrigin origin, int number) {
+        unwritten.put(
+                GraphKeys.schemaOrigin(graph, owner, digest(origin), number), Tuple.of(number));
+    }
+
+    private static byte[] digest(PartOrigin origin) {
+        return IdempotencyRecord.newDigest().digest(origin.identity().encode());
     }
 
     private void addDropped(EntityType old, Optional<EntityType> now) {
@@ -115,70 +145,18 @@ final class SchemaIndex {
                     each.number(), now.flatMap(type -> type.shape().find(each.number())).isEmpty());
         }
         if (!dropped.isEmpty()) {
-            addNumbers(old, dropped);
+            addNumbers(old, old.shape().next(), dropped);
         }
     }
 
-    private void addNumbers(EntityType type, BitSet dropped) {
-        NextNumbers next = next(type);
+    /** A copy shares the counters of its original, since a diff compares their parts by number. */
+    private void addNumbers(EntityType type, NextNumbers used, BitSet dropped) {
+        NextNumbers next = next(type, used);
         dropped.or(dropped(type.number()));
         unwritten.put(
                 GraphKeys.schemaNumbers(graph, type.number()),
                 Tuple.of(next.property(), next.constraint(), dropped.toByteArray()));
-    }
-
-    /** Equal definitions share an entry, however many branches have them. */
-    private void addDefinitions(int version, Optional<EntityType> old, EntityType type) {
-        define(
-                name(type),
-                Tuple.of(type.number(), definition(type).toString().hashCode()),
-                version);
-        for (Property property : old.isEmpty() ? List.<Property>of() : type.properties()) {
-            Optional<Property> before = old.get().shape().find(property.number());
-            List<Integer> rules = rules(type, property);
-            if (!before.equals(Optional.of(property))
-                    || !rules.equals(rules(old.get(), property))) {
-                Tuple definition = Tuple.of(property.number(), rules.hashCode());
-                // under its old name too, which no longer means this number
-                Stream.concat(Stream.of(property), before.stream())
-                        .forEach(each -> define(name(type.number(), each), definition, version));
-            }
-        }
-    }
-
-    private static List<?> definition(EntityType type) {
-        return List.of(
-                type.declaredName(),
-                type.properties(),
-                type.constraints(),
-                type.annotations(),
-                switch (type) {
-                    case NodeType node -> node.interfaces();
-                    case EdgeType edge -> edge.rules();
-                });
-    }
-
-    private static List<Integer> rules(EntityType type, Property property) {
-        return type.constraints().stream()
-                .filter(rule -> rule.properties().contains(property.number()))
-                .map(Constraint::number)
-                .toList();
-    }
-
-    private void define(Tuple name, Tuple definition, int version) {
-        unwritten.put(GraphKeys.schemaDefinition(graph, name, definition), Tuple.of(version));
-    }
-
-    private static Tuple name(EntityType type) {
-        List<String> properties = type.properties().stream().map(Property::name).sorted().toList();
-        return Tuple.of(WHOLE, type.declaredName(), properties.hashCode());
-    }
-
-    private static Tuple name(int type, Property property) {
-        var filler = new TreeMap<String, Object>();
-        property.filler().ifPresent(value -> filler.put("", value));
-        return Tuple.of(
-                type, property.name(), Arrays.hashCode(RowCodec.encodeByName(filler).encode()));
+        original(type).ifPresent(each -> addNumbers(each, next, new BitSet()));
     }
 
     private Optional<Tuple> numbers(int type) {
@@ -187,10 +165,16 @@ final class SchemaIndex {
     }
 
     private NextNumbers next(EntityType type) {
-        return numbers(type.number())
-                .map(each -> new NextNumbers((int) each.number(0), (int) each.number(1)))
-                .orElse(NextNumbers.FIRST)
-                .max(type.shape().next());
+        return next(type, type.shape().next());
+    }
+
+    private NextNumbers next(EntityType type, NextNumbers atLeast) {
+        NextNumbers own =
+                numbers(type.number())
+                        .map(each -> new NextNumbers((int) each.number(0), (int) each.number(1)))
+                        .orElse(NextNumbers.FIRST)
+                        .max(atLeast);
+        return original(type).map(each -> next(each, own)).orElse(own);
     }
 
     /** The properties of a type that any version has dropped, and bit 0 if one dropped the type. */
@@ -198,15 +182,16 @@ final class SchemaIndex {
         return numbers(type).map(each -> BitSet.valueOf(each.bytes(2))).orElseGet(BitSet::new);
     }
 
-    private List<Schema> defining(Tuple name) {
-        KeyRange range = GraphKeys.schemaDefinitions(graph, name);
+    /** The numbers that an origin was given, oldest first. */
+    private IntStream numbers(int owner, PartOrigin origin) {
+        KeyRange range = GraphKeys.schemaOrigins(graph, owner, digest(origin));
         var numbers = new TreeSet<Integer>();
         reader.stream(range).forEach(entry -> numbers.add((int) entry.tuple().number(0)));
         unwritten
                 .subMap(range.from(), range.to())
                 .values()
                 .forEach(value -> numbers.add((int) value.number(0)));
-        return numbers.stream().map(this::schema).toList();
+        return numbers.stream().mapToInt(Integer::intValue);
     }
 
     /** The versions as a branch with this one sees them. Valid as long as the reader. */
@@ -228,28 +213,17 @@ final class SchemaIndex {
             }
 
             @Override
-            public Schema version(int number) {
-                return schema(number);
+            public OptionalInt typeNumber(PartOrigin origin) {
+                return numbers(WHOLE, origin)
+                        .filter(type -> !history.hadType(version, type))
+                        .findFirst();
             }
 
             @Override
-            public List<Schema> withType(EntityType type) {
-                return defining(name(type));
-            }
-
-            @Override
-            public List<Schema> withProperty(int type, Property property) {
-                return defining(name(type, property));
-            }
-
-            @Override
-            public boolean hadType(int type) {
-                return history.hadType(version, type);
-            }
-
-            @Override
-            public boolean hadProperty(int type, int property) {
-                return history.hadProperty(version, type, property);
+            public OptionalInt propertyNumber(int type, PartOrigin origin) {
+                return numbers(type, origin)
+                        .filter(property -> !history.hadProperty(version, type, property))
+                        .findFirst();
             }
         };
     }

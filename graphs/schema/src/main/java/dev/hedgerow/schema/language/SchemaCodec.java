@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,9 @@ public final class SchemaCodec {
 
     private SchemaCodec() {}
 
+    /** Encodes a schema. Fails with SCHEMA_INVALID if two of its parts share a number. */
     public static Tuple encode(Schema schema) {
+        requireUniqueNumbers(schema, Failure.SCHEMA_INVALID);
         if (schema.isOpen()) {
             return Tuple.of(
                     OPEN,
@@ -189,8 +193,52 @@ public final class SchemaCodec {
         return conversions;
     }
 
+    /**
+     * Checks that no two types, and no two properties or rules of a type, share a number. Rows of
+     * such a schema could be written, but not read.
+     *
+     * @throws HedgerowException with the given code
+     */
+    private static void requireUniqueNumbers(Schema schema, Failure failure) {
+        List<EntityType> types =
+                Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
+                        .toList();
+        requireUnique(types, EntityType::number, EntityType::name, failure);
+        for (EntityType type : types) {
+            requireUnique(
+                    type.properties(),
+                    Property::number,
+                    each -> type.name() + "." + each.name(),
+                    failure);
+            requireUnique(type.constraints(), Constraint::number, each -> each.of(type), failure);
+        }
+    }
+
+    private static <T> void requireUnique(
+            List<T> parts, ToIntFunction<T> number, Function<T, String> name, Failure failure) {
+        var seen = new HashMap<Integer, T>();
+        for (T part : parts) {
+            T other = seen.put(number.applyAsInt(part), part);
+            if (other != null) {
+                throw HedgerowException.of(
+                        failure,
+                        "The parts of a schema must have different numbers, got %d for both %s and %s"
+                                .formatted(
+                                        number.applyAsInt(part),
+                                        name.apply(other),
+                                        name.apply(part)));
+            }
+        }
+    }
+
     /** Decodes the result of {@link #encode}. Fails with CORRUPT if it is invalid. */
     public static Schema decode(Tuple stored) {
+        Schema schema = parse(stored);
+        requireUniqueNumbers(schema, Failure.CORRUPT);
+        return schema;
+    }
+
+    private static Schema parse(Tuple stored) {
         try {
             if (stored.number(0) == OPEN) {
                 return SystemTypes.open(

@@ -2,6 +2,7 @@ package dev.hedgerow.schema.migration;
 
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.PartOrigin;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.RowDefinition.Conversion;
@@ -14,14 +15,11 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Plans the changes of properties and rules of one type. */
 final class RowDefinitionDiff {
@@ -40,9 +38,6 @@ final class RowDefinitionDiff {
     private final Map<Integer, Integer> successors = new HashMap<>();
 
     private final Map<Integer, Conversion> conversions;
-
-    /** The type as other branches have it, who have added properties of the same names. */
-    private final List<EntityType> relatives = new ArrayList<>();
 
     private int nextProperty;
     private int nextConstraint;
@@ -104,6 +99,26 @@ final class RowDefinitionDiff {
                 conversions);
     }
 
+    /**
+     * The definition of a new type. Its properties are numbered as if each were added on its own,
+     * so that it merges with a branch that built the same type in several steps.
+     */
+    RowDefinition newShape() {
+        List<Property> properties = after.properties().stream().map(this::newProperty).toList();
+        for (int i = 0; i < properties.size(); i++) {
+            moved.put(after.properties().get(i).number(), properties.get(i).number());
+        }
+        List<Constraint> constraints =
+                after.constraints().stream()
+                        .map(each -> PartNumbers.moved(each, moved).numbered(nextConstraint++))
+                        .toList();
+        return new RowDefinition(
+                properties,
+                after.key().stream().map(this::number).toList(),
+                constraints,
+                new RowDefinition.NextNumbers(nextProperty, nextConstraint));
+    }
+
     private int number(Property requested) {
         return moved.getOrDefault(requested.number(), ANY);
     }
@@ -129,7 +144,9 @@ final class RowDefinitionDiff {
             return added(requested);
         }
         Property numbered = PartNumbers.with(requested, old.get().number(), old.get().filler());
-        kept.add(numbered.number());
+        if (!kept.add(numbered.number())) {
+            throw SchemaDiff.renamedTwice(before.name() + "." + old.get().name());
+        }
         successors.put(numbered.number(), numbered.number());
         changed(old.get(), numbered);
         return numbered;
@@ -167,14 +184,8 @@ final class RowDefinitionDiff {
                             version,
                             old.map(Property::number).orElse(0),
                             expression(old, requested));
-            int number = twin(requested, Optional.of(conversion)).orElseGet(() -> nextProperty++);
-            conversions.put(
-                    number,
-                    relatives.stream()
-                            .map(type -> type.shape().conversions().get(number))
-                            .filter(Objects::nonNull)
-                            .findFirst()
-                            .orElse(conversion));
+            int number = newNumber(PartOrigin.ofConversion(requested, conversion, before));
+            conversions.put(number, conversion);
             numbered = PartNumbers.with(requested, number, Optional.empty());
         }
         if (old.isPresent()) {
@@ -193,13 +204,7 @@ final class RowDefinitionDiff {
     }
 
     private Property added(Property requested) {
-        Property numbered =
-                byNumber
-                        ? requested
-                        : PartNumbers.with(
-                                requested,
-                                twin(requested, Optional.empty()).orElseGet(() -> nextProperty++),
-                                requested.defaultValue());
+        Property numbered = byNumber ? requested : newProperty(requested);
         steps.add(new SchemaStep.AddProperty(after, numbered));
         if (!numbered.nullable() && numbered.filler().isEmpty()) {
             steps.add(new SchemaStep.RequireValue(before, numbered));
@@ -207,64 +212,13 @@ final class RowDefinitionDiff {
         return numbered;
     }
 
-    /**
-     * The number of the property that another branch has added with this name, and with the same
-     * meaning of stored rows. With it, a merge of the branches finds one property.
-     */
-    private Optional<Integer> twin(Property requested, Optional<Conversion> conversion) {
-        Optional<Object> filler =
-                conversion.isPresent() ? Optional.empty() : requested.defaultValue();
-        var newest = new LinkedHashMap<Integer, EntityType>();
-        lineage.withProperty(before.number(), PartNumbers.with(requested, ANY, filler)).stream()
-                .flatMap(each -> each.find(before.number()).stream())
-                .forEach(type -> {
-                    relatives.add(type);
-                    type.properties().forEach(each -> newest.put(each.number(), type));
-                });
-        return newest.entrySet().stream()
-                .filter(each -> {
-                    RowDefinition shape = each.getValue().shape();
-                    Property other = shape.property(each.getKey());
-                    Conversion its = shape.conversions().get(each.getKey());
-                    return other.name().equals(requested.name())
-                            && other.type().equals(requested.type())
-                            && other.filler().equals(filler)
-                            && (its == null
-                                    ? conversion.isEmpty()
-                                    : conversion.filter(own -> isSame(own, its)).isPresent());
-                })
-                .map(Map.Entry::getKey)
-                .filter(number -> !lineage.hadProperty(before.number(), number))
-                .findFirst();
+    private Property newProperty(Property requested) {
+        return PartNumbers.with(
+                requested, newNumber(PartOrigin.ofProperty(requested)), requested.defaultValue());
     }
 
-    /** Whether two conversions compute the same from the same properties. */
-    private boolean isSame(Conversion own, Conversion other) {
-        String text = own.expression().orElse("");
-        Function<EntityType, Map<String, Integer>> inputs =
-                type ->
-                        type.properties().stream()
-                                .filter(each -> text.contains(each.name()))
-                                .collect(Collectors.toMap(Property::name, Property::number));
-        return own.replaces() == other.replaces()
-                && own.expression().equals(other.expression())
-                && lineage.version(other.from())
-                        .find(before.number())
-                        .map(inputs)
-                        .equals(Optional.of(inputs.apply(before)));
-    }
-
-    /**
-     * The number of the equal rule on another branch. Only for a rule of a new property: this
-     * branch can have outdated entries of any other.
-     */
-    private Optional<Integer> twin(Constraint requested) {
-        return relatives.stream()
-                .filter(_ -> !kept.containsAll(requested.properties()) && isAboutNewOnly(requested))
-                .flatMap(type -> type.constraints().stream())
-                .filter(other -> other.numbered(ANY).equals(requested.numbered(ANY)))
-                .map(Constraint::number)
-                .findFirst();
+    private int newNumber(PartOrigin origin) {
+        return lineage.propertyNumber(before.number(), origin).orElseGet(() -> nextProperty++);
     }
 
     private void changed(Property old, Property now) {
@@ -334,8 +288,7 @@ final class RowDefinitionDiff {
             if (same != null) {
                 result.add(same);
             } else {
-                int number =
-                        byNumber ? requested.number() : twin(now).orElseGet(() -> nextConstraint++);
+                int number = byNumber ? requested.number() : nextConstraint++;
                 result.add(added(now.numbered(number), requested.of(after)));
             }
         }

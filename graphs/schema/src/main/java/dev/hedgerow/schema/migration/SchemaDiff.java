@@ -1,10 +1,13 @@
 package dev.hedgerow.schema.migration;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Annotation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.PartOrigin;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
@@ -21,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Plans the migration from one schema to another, type by type. */
 public final class SchemaDiff {
+    private static final RowDefinition EMPTY =
+            new RowDefinition(List.of(), List.of(), List.of(), RowDefinition.NextNumbers.FIRST);
+
     private final Schema current;
     private final Schema wanted;
     private final SchemaLineage lineage;
@@ -126,13 +131,8 @@ public final class SchemaDiff {
     private void node(NodeType type) {
         Optional<NodeType> before = before(type);
         if (before.isEmpty()) {
-            Optional<EntityType> twin =
-                    twin(
-                            type,
-                            other ->
-                                    other instanceof NodeType node
-                                            && node.interfaces().equals(type.interfaces()));
-            NodeType added = PartNumbers.with(type, number(type, twin), twin.orElse(type).shape());
+            NodeType empty = PartNumbers.with(type, newNumber(type), EMPTY);
+            NodeType added = PartNumbers.with(type, empty.number(), newShape(empty, type));
             steps.add(new SchemaStep.AddType(added));
             nodes.put(type.name(), added);
             return;
@@ -148,15 +148,8 @@ public final class SchemaDiff {
         Optional<EdgeType> before = before(type);
         if (before.isEmpty()) {
             EdgeType linked = PartNumbers.with(type, type.number(), type.shape(), nodes);
-            Optional<EntityType> twin =
-                    twin(
-                            type,
-                            other ->
-                                    other instanceof EdgeType edge
-                                            && edge.rules().equals(type.rules())
-                                            && haveSameEnds(edge, linked));
-            EdgeType added =
-                    PartNumbers.with(type, number(type, twin), twin.orElse(type).shape(), nodes);
+            EdgeType empty = PartNumbers.with(type, newNumber(linked), EMPTY, nodes);
+            EdgeType added = PartNumbers.with(type, empty.number(), newShape(empty, type), nodes);
             steps.add(new SchemaStep.AddType(added));
             needs(type, added, true);
             needs(type, added, false);
@@ -170,43 +163,21 @@ public final class SchemaDiff {
         edges.add(after);
     }
 
-    /**
-     * The equal type that another branch has added. With its numbers, a merge of the branches finds
-     * one type, and not two of the same name.
-     */
-    private Optional<EntityType> twin(EntityType type, Predicate<EntityType> sameKind) {
-        return lineage.withType(type).stream()
-                .flatMap(version ->
-                        Stream.<EntityType>concat(
-                                version.node(type.declaredName()).stream(),
-                                version.edges(type.declaredName()).stream()))
-                .filter(other -> !lineage.hadType(other.number()) && sameKind.test(other))
-                .filter(other -> {
-                    var differences = new ArrayList<SchemaStep>();
-                    var diff =
-                            new RowDefinitionDiff(
-                                    other,
-                                    type,
-                                    current.version(),
-                                    new SchemaLineage.Single(current),
-                                    false,
-                                    differences);
-                    return keyOf(diff.shape()).equals(keyOf(other.shape()))
-                            && other.annotations().equals(type.annotations())
-                            && differences.stream()
-                                    .allMatch(SchemaStep.ReorderProperties.class::isInstance);
-                })
-                .findFirst();
+    private int newNumber(EntityType added) {
+        return byNumber
+                ? added.number()
+                : lineage.typeNumber(PartOrigin.ofType(added)).orElseGet(() -> nextNumber++);
+    }
+
+    private RowDefinition newShape(EntityType empty, EntityType requested) {
+        return byNumber
+                ? requested.shape()
+                : new RowDefinitionDiff(empty, requested, current.version(), lineage, false, steps)
+                        .newShape();
     }
 
     private static List<Integer> keyOf(RowDefinition shape) {
         return shape.key().stream().map(Property::number).toList();
-    }
-
-    private int number(EntityType added, Optional<EntityType> twin) {
-        return byNumber
-                ? added.number()
-                : twin.map(EntityType::number).orElseGet(() -> nextNumber++);
     }
 
     private static boolean haveSameEnds(EdgeType one, EdgeType other) {
@@ -284,7 +255,9 @@ public final class SchemaDiff {
     }
 
     private RowDefinition common(EntityType before, EntityType after) {
-        kept.add(before.number());
+        if (!kept.add(before.number()) && !byNumber) {
+            throw renamedTwice(before.name());
+        }
         if (byNumber && before.number() != after.number()) {
             steps.add(new SchemaStep.ChangeKey(before, after));
         }
@@ -362,6 +335,13 @@ public final class SchemaDiff {
                             current.interfaces().stream().map(Printer::declaration).toList(),
                             wanted.interfaces().stream().map(Printer::declaration).toList()));
         }
+    }
+
+    static HedgerowException renamedTwice(String part) {
+        return HedgerowException.of(
+                Failure.SCHEMA_INVALID,
+                "%s must have one new name, got several: keep only one @rename_from for it"
+                        .formatted(part));
     }
 
     static SchemaStep notes(String of, List<Annotation> before, List<Annotation> after) {

@@ -1,5 +1,8 @@
-package dev.hedgerow.graph.migration;
+package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.merge.BaseSchema.Kind;
+import dev.hedgerow.graph.migration.RowConverter;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.Constraint;
@@ -12,56 +15,61 @@ import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges the schemas of two branches part by part. Types, properties and constraints have the same
- * number on all branches of a graph, and a number has only one meaning. A part that one side has
- * dropped or converted goes.
+ * Merges the schemas of two branches part by part. Types and properties are matched by number, and
+ * rules by their definition. A part that one side has dropped or converted goes. A part that the
+ * base lacks must be equal if both sides have it.
  */
-public final class ThreeWaySchema {
-    private final Schema base;
+final class ThreeWaySchema {
+    private final BaseSchema base;
     private final Schema ours;
     private final Schema theirs;
-    private final IntFunction<EntityType> firstVersion;
     private final Map<Integer, NodeType> nodes = new LinkedHashMap<>();
 
-    /**
-     * @param firstVersion a type as it was first declared, by its number
-     */
-    public ThreeWaySchema(
-            Schema base, Schema ours, Schema theirs, IntFunction<EntityType> firstVersion) {
-        this.firstVersion = firstVersion;
+    ThreeWaySchema(BaseSchema base, Schema ours, Schema theirs) {
         this.base = base;
         this.ours = ours;
         this.theirs = theirs;
     }
 
     /** Checks that neither side has dropped a property or type that the other one has converted. */
-    public void checkInputs(SchemaHistory history, Schema merged) {
+    void checkInputs(SchemaHistory history, Schema merged) {
         for (TypeRowCodec rows : new RowMapper(merged).all()) {
-            int number = rows.type().number();
+            EntityType type = rows.type();
             for (Schema side : List.of(ours, theirs)) {
-                checkOriginal(history, side, rows.type());
-                side.find(number).stream()
-                        .flatMap(own ->
-                                new RowConverter(history, side.version(), own, rows.type())
-                                        .missingInputs().stream())
-                        .filter(input ->
-                                base.find(number)
-                                        .flatMap(old -> old.shape().find(input.number()))
-                                        .isPresent())
-                        .findFirst()
-                        .ifPresent(input -> {
-                            throw new BothChanged(rows.type().name() + "." + input.name());
-                        });
+                checkOriginal(history, side, type);
+                side.find(type.number())
+                        .map(own -> new RowConverter(history, side.version(), own, type))
+                        .ifPresent(converter -> checkInputs(history, converter, type));
+            }
+        }
+    }
+
+    private void checkInputs(SchemaHistory history, RowConverter side, EntityType type) {
+        for (Property input : side.missingInputs()) {
+            if (base.all(type.number(), Kind.PROPERTY).containsKey(input.number())) {
+                throw new BothChanged(type.name() + "." + input.name());
+            }
+        }
+        for (Schema state : base.states()) {
+            Optional<Property> lost =
+                    state.find(type.number())
+                            .flatMap(old -> side.droppedValue(history, state.version(), old));
+            if (lost.isPresent()) {
+                throw new BothChanged(
+                        "changed %s.%s".formatted(type.name(), lost.get().name()),
+                        "one has dropped it and the other has converted it, so its values would be lost. Revert the conversion, or drop the property on both");
             }
         }
     }
@@ -73,7 +81,7 @@ public final class ThreeWaySchema {
                 || side.find(type.number()).or(() -> side.find(copy.replaces())).isPresent()) {
             return;
         }
-        if (base.find(copy.replaces()).isPresent()) {
+        if (base.has(copy.replaces())) {
             throw new BothChanged(type.name());
         }
         checkOriginal(
@@ -81,14 +89,14 @@ public final class ThreeWaySchema {
     }
 
     /** Both sides changed the same part of the schema in different ways. */
-    public static final class BothChanged extends RuntimeException {
+    static final class BothChanged extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        public BothChanged(String part) {
+        BothChanged(String part) {
             this("changed " + part, "apply one schema to both");
         }
 
-        public BothChanged(String what, String remedy) {
+        BothChanged(String what, String remedy) {
             super(what + " in the schema: " + remedy, null, false, false);
         }
     }
@@ -96,7 +104,7 @@ public final class ThreeWaySchema {
     /**
      * @throws BothChanged if there is no merged schema
      */
-    public Schema merged(int version) {
+    Schema merged(int version) {
         for (NodeType type : all(Schema::nodes, NodeType::number)) {
             nodes.put(type.number(), node(type.number()));
         }
@@ -112,7 +120,7 @@ public final class ThreeWaySchema {
                 version,
                 Math.max(ours.nextNumber(), theirs.nextNumber()),
                 merged(
-                        base.interfaces(),
+                        base.all(BaseSchema.GRAPH, Kind.INTERFACE),
                         ours.interfaces(),
                         theirs.interfaces(),
                         InterfaceType::name,
@@ -131,13 +139,13 @@ public final class ThreeWaySchema {
 
     /** A type that one side has dropped goes, unless the other one has changed it. */
     private boolean stays(int number) {
-        Optional<EntityType> old = base.find(number);
-        if (old.isEmpty() || (ours.find(number).isPresent() && theirs.find(number).isPresent())) {
+        if (!base.has(number)
+                || (ours.find(number).isPresent() && theirs.find(number).isPresent())) {
             return true;
         }
         EntityType kept = ours.find(number).or(() -> theirs.find(number)).orElseThrow();
-        if (!kept.properties().equals(old.get().properties())
-                || !kept.declaredName().equals(old.get().declaredName())) {
+        if (!byKey(kept.properties(), Property::number).equals(base.all(number, Kind.PROPERTY))
+                || !kept.declaredName().equals(base.get(number, Kind.NAME))) {
             throw new BothChanged(kept.name());
         }
         return false;
@@ -160,13 +168,12 @@ public final class ThreeWaySchema {
         }
         var a = (NodeType) our.get();
         var b = (NodeType) their.get();
-        var old = (NodeType) base.find(number).orElseGet(() -> firstVersion.apply(number));
         return new NodeType(
                 number,
-                pick(old.name(), a.name(), b.name(), a.name()),
-                pick(old.interfaces(), a.interfaces(), b.interfaces(), a.name()),
-                shape(old, a, b),
-                pick(old.annotations(), a.annotations(), b.annotations(), a.name()));
+                pick(Kind.NAME, a, b, NodeType::name),
+                pick(Kind.IMPLEMENTS, a, b, NodeType::interfaces),
+                shape(a, b),
+                pick(Kind.ANNOTATIONS, a, b, NodeType::annotations));
     }
 
     private EdgeType edge(int number) {
@@ -174,29 +181,35 @@ public final class ThreeWaySchema {
         Optional<EntityType> their = theirs.find(number);
         var a = (EdgeType) our.or(() -> their).orElseThrow();
         var b = (EdgeType) their.orElse(a);
-        var old = (EdgeType) base.find(number).orElseGet(() -> firstVersion.apply(number));
+        int group =
+                pick(
+                        base.get(number, Kind.GROUP),
+                        our.isPresent() ? base.group(ours, a) : base.group(theirs, b),
+                        their.isPresent() ? base.group(theirs, b) : base.group(ours, a),
+                        a.name());
         return new EdgeType(
                 number,
                 a.name(),
-                pick(old.declaration(), a.declaration(), b.declaration(), a.name()),
+                pick(Kind.DECLARATION, a, b, type -> type.declaration().withId(0)).withId(group),
                 end(a, true),
                 end(a, false),
-                pick(old.rules(), a.rules(), b.rules(), a.name()),
-                shape(old, a, b),
-                pick(old.annotations(), a.annotations(), b.annotations(), a.name()));
+                pick(Kind.CARDINALITY, a, b, EdgeType::rules),
+                our.isPresent() && their.isPresent() ? shape(a, b) : a.shape(),
+                pick(Kind.ANNOTATIONS, a, b, EdgeType::annotations));
     }
 
-    private static RowDefinition shape(EntityType base, EntityType ours, EntityType theirs) {
+    private RowDefinition shape(EntityType ours, EntityType theirs) {
         String type = ours.name() + ".";
+        boolean isTheirOrder = isTheirOrder(ours, theirs);
         List<Property> properties =
                 merged(
-                        base.properties(),
-                        ours.properties(),
-                        theirs.properties(),
+                        base.all(ours.number(), Kind.PROPERTY),
+                        (isTheirOrder ? theirs : ours).properties(),
+                        (isTheirOrder ? ours : theirs).properties(),
                         Property::number,
                         type);
         refuseTwice(properties.stream().map(Property::name).toList(), type);
-        List<Constraint> constraints = constraints(base, ours, theirs);
+        List<Constraint> constraints = constraints(ours, theirs);
         List<Integer> numbers = properties.stream().map(Property::number).toList();
         if (!constraints.stream().allMatch(each -> numbers.containsAll(each.properties()))) {
             throw new BothChanged("a property of %s or its rules".formatted(ours.name()));
@@ -211,39 +224,50 @@ public final class ThreeWaySchema {
                 conversions);
     }
 
-    private static List<Constraint> constraints(
-            EntityType base, EntityType ours, EntityType theirs) {
+    /** Whether only their side has reordered the properties, or has added any. */
+    private boolean isTheirOrder(EntityType ours, EntityType theirs) {
+        if (!(base.get(ours.number(), Kind.ORDER) instanceof List<?> old)) {
+            return false;
+        }
+        List<Integer> our = BaseSchema.order(ours);
+        List<Integer> their = BaseSchema.order(theirs);
+        var everywhere = new HashSet<Object>(old);
+        everywhere.retainAll(Set.copyOf(our));
+        everywhere.retainAll(Set.copyOf(their));
+        Function<List<?>, List<?>> kept =
+                order -> order.stream().filter(everywhere::contains).toList();
+        return our.equals(old)
+                || (kept.apply(our).equals(kept.apply(old))
+                        && !kept.apply(their).equals(kept.apply(old)));
+    }
+
+    private List<Constraint> constraints(EntityType ours, EntityType theirs) {
         // a relaxed range is a new constraint, so changes of both sides are only visible at the
         // property
         for (Property property : ours.properties()) {
             int number = property.number();
             var _ =
                     pick(
-                            ranges(base, number),
-                            ranges(ours, number),
-                            ranges(theirs, number),
+                            base.all(ours.number(), Kind.RANGES).getOrDefault(number, List.of()),
+                            BaseSchema.ranges(ours, number),
+                            BaseSchema.ranges(theirs, number),
                             ours.name() + "." + property);
         }
-        List<Constraint> all =
-                merged(
-                        base.constraints(),
-                        ours.constraints(),
-                        theirs.constraints(),
-                        Constraint::number,
-                        ours.name() + ".");
-        // every merge keeps the same one of two rules that both sides added: the entries of the
-        // other one are no longer maintained, so it must not be used again
-        var once = new LinkedHashMap<Constraint, Constraint>();
-        all.forEach(each ->
-                once.merge(each.numbered(0), each, (a, b) -> a.number() < b.number() ? a : b));
-        return List.copyOf(once.values());
-    }
-
-    private static List<Constraint> ranges(EntityType type, int property) {
-        return type.constraints().stream()
-                .filter(each ->
-                        each instanceof Constraint.Range range && range.property() == property)
-                .map(each -> each.numbered(0))
+        // Of two numbers for one rule, merges in both directions keep the same, so branches
+        // converge.
+        var newest = new HashMap<Constraint, Integer>();
+        Stream.concat(ours.constraints().stream(), theirs.constraints().stream())
+                .forEach(each -> newest.merge(each.numbered(0), each.number(), Math::max));
+        Function<EntityType, List<Constraint>> definitions =
+                type -> type.constraints().stream().map(each -> each.numbered(0)).toList();
+        return merged(
+                        base.all(ours.number(), Kind.RULE),
+                        definitions.apply(ours),
+                        definitions.apply(theirs),
+                        Function.identity(),
+                        ours.name() + ".")
+                .stream()
+                .map(each -> each.numbered(Objects.requireNonNull(newest.get(each))))
                 .toList();
     }
 
@@ -258,8 +282,11 @@ public final class ThreeWaySchema {
     }
 
     private static <T, K> List<T> merged(
-            List<T> base, List<T> ours, List<T> theirs, Function<T, K> key, String what) {
-        Map<K, T> old = byKey(base, key);
+            Map<Object, Object> old,
+            List<T> ours,
+            List<T> theirs,
+            Function<T, K> key,
+            String what) {
         Map<K, T> our = byKey(ours, key);
         Map<K, T> their = byKey(theirs, key);
         var all = new LinkedHashMap<>(our);
@@ -280,7 +307,13 @@ public final class ThreeWaySchema {
         return byKey;
     }
 
-    private static <T extends @Nullable Object> T pick(T base, T ours, T theirs, String what) {
+    private <E extends EntityType, T> T pick(Kind kind, E ours, E theirs, Function<E, T> part) {
+        return pick(
+                base.get(ours.number(), kind), part.apply(ours), part.apply(theirs), ours.name());
+    }
+
+    private static <T extends @Nullable Object> T pick(
+            @Nullable Object base, T ours, T theirs, String what) {
         if (Objects.equals(theirs, base) || Objects.equals(theirs, ours)) {
             return ours;
         }

@@ -1,0 +1,247 @@
+package dev.hedgerow.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.schema.Schemas;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which parts of two branches are the same, and which schema is the base of their merge. */
+class SchemaMergeTest {
+    private static final String MAIN = Branch.MAIN;
+
+    @TempDir private Path folder;
+    private TestGraph test;
+
+    @BeforeEach
+    void create() {
+        test = new TestGraph(StoreKind.MEMORY, folder, person("mail: String"));
+        test.commit(test.person("ann", "mail", "a"));
+    }
+
+    @AfterEach
+    void close() {
+        test.close();
+    }
+
+    private static String person(String properties) {
+        return "node Person { name: String @key %s }\n".formatted(properties);
+    }
+
+    private static String and(String types) {
+        return person("mail: String") + types;
+    }
+
+    private void fork(String from, String... names) {
+        for (String name : names) {
+            test.graph.createBranch(CreateBranch.of(name, "ann").from(new ViewAddress.Head(from)));
+        }
+    }
+
+    private void merge(String from, String into) {
+        assertThat(test.graph.merge(MergeRequest.of(from, into, "ann")))
+                .isInstanceOf(MergeOutcome.Merged.class);
+        test.graph.fillIndexes(into, _ -> {});
+    }
+
+    private void assertSchema(String branch, String expected) {
+        assertThat(Schemas.print(test.graph.schema(branch)))
+                .isEqualTo(Schemas.print(Schemas.parse("expected", expected)));
+    }
+
+    @Test
+    void namesThatOnePropertyHadOnDeletedBranchesAreTwoProperties() {
+        fork(MAIN, "a");
+        test.migrate("a", person("mail: String  phone: String?"));
+        fork("a", "b");
+        test.migrate("a", person("mail: String  mobile: String? @rename_from(\"phone\")"));
+        test.migrate("b", person("mail: String  phone: String? @index"));
+        test.graph.deleteBranch("a");
+        test.graph.deleteBranch("b");
+
+        test.migrate(MAIN, person("mail: String  phone: String?  mobile: String?"));
+        test.commit(test.person("bob", "mail", "b", "phone", "030", "mobile", "0171"));
+
+        Graph uncached = new Graphs(test.store, Environment.system()).open(test.graph.id());
+        assertThat(TestGraph.state(uncached, ViewAddress.MAIN))
+                .containsEntry("Person[bob]", "{mail=b, mobile=0171, name=bob, phone=030}");
+    }
+
+    @Test
+    void partCannotBeRenamedToTwoNames() {
+        String renamed = "%s: String @rename_from(\"mail\") ";
+        String type = "node %s @rename_from(\"Person\") { name: String @key  mail: String }";
+
+        assertThatThrownBy(() ->
+                        test.migrate(MAIN, person(renamed.formatted("a") + renamed.formatted("b"))))
+                .hasMessageContaining("Person.mail must have one new name");
+        assertThatThrownBy(() -> test.migrate(MAIN, type.formatted("A") + type.formatted("B")))
+                .hasMessageContaining("Person must have one new name");
+    }
+
+    @Test
+    void typeThatTwoBranchesAddGetsThePropertiesOfBothWhateverADraftDid() {
+        String wide = and("node Item { id: I64 @key  price: I64? }");
+        String narrow = and("node Item { id: I64 @key }");
+        fork(MAIN, "draft", "one", "two");
+        test.migrate("draft", wide);
+        test.migrate("draft", narrow);
+        test.graph.deleteBranch("draft");
+        test.migrate("one", wide);
+        test.migrate("two", narrow);
+
+        merge("one", MAIN);
+        merge("two", MAIN);
+
+        assertSchema(MAIN, wide);
+    }
+
+    @Test
+    void typeThatWasBuiltInStepsMergesWithItsFinalDefinition() {
+        String item = "node Item { id: I64 @key  kind: enum(%s)? %s }";
+        String last = and(item.formatted("a, b", "count: I32 @default(1) @index"));
+        fork(MAIN, "dev");
+        test.migrate("dev", and(item.formatted("a", "")));
+        test.commitTo("dev", test.node(RowOperation.DEFAULT, "Item", "id", 1));
+        test.migrate("dev", last);
+        test.migrate(MAIN, last);
+
+        merge("dev", MAIN);
+
+        assertSchema(MAIN, last);
+        assertThat(test.state(MAIN)).containsEntry("Item[1]", "{count=1, id=1}");
+    }
+
+    @Test
+    void endsThatTwoBranchesAddMergeWhateverADraftAddedFirst() {
+        String types = "node A { id: I64 @key } node B { id: I64 @key } ";
+        test.migrate(MAIN, and(types));
+        fork(MAIN, "draft");
+        test.migrate("draft", and(types + "edge Has: Person -> A"));
+        test.migrate(MAIN, and(types + "edge Has: Person -> Person"));
+        fork(MAIN, "dev");
+        test.migrate(MAIN, and(types + "edge Has: Person -> Person | A"));
+        test.migrate("dev", and(types + "edge Has: Person -> Person | B"));
+
+        merge("dev", MAIN);
+
+        assertSchema(MAIN, and(types + "edge Has: Person -> Person | A | B"));
+    }
+
+    @Test
+    void changeAfterACrissCrossMergeSurvivesTheNextMerge() {
+        fork(MAIN, "staging", "optional", "age");
+        test.migrate("optional", person("mail: String?"));
+        test.migrate("age", person("mail: String  age: I64?"));
+        for (String feature : List.of("optional", "age")) {
+            merge(feature, "staging");
+            merge(feature, MAIN);
+        }
+        test.migrate(MAIN, person("mail: String  age: I64?"));
+        test.commitTo("staging", test.person("bob", "mail", "b"));
+
+        merge("staging", MAIN);
+        merge(MAIN, "staging");
+
+        assertSchema(MAIN, person("mail: String  age: I64?"));
+        assertSchema("staging", person("mail: String  age: I64?"));
+    }
+
+    @Test
+    void partOnWhichTheBasesDisagreeIsAConflict() {
+        String one = person("mail: String @description(\"one\")");
+        String two = person("mail: String @description(\"two\")");
+        fork(MAIN, "dev");
+        test.migrate(MAIN, one);
+        test.migrate("dev", two);
+        fork(MAIN, "one");
+        fork("dev", "two");
+        test.migrate(MAIN, two);
+        test.migrate("dev", one);
+        merge("two", MAIN);
+        merge("one", "dev");
+
+        assertThatThrownBy(() -> merge("dev", MAIN))
+                .hasMessageContaining("both changed Person.mail");
+    }
+
+    @Test
+    void orderOfPropertiesMergesWithOtherChanges() {
+        test.migrate(MAIN, person("mail: String  a: I32?  b: I32?"));
+        fork(MAIN, "dev");
+        test.migrate("dev", person("mail: String  b: I32?  a: I32?"));
+        test.migrate(MAIN, person("mail: String  a: I32?  b: I32?  c: I32?"));
+
+        merge("dev", MAIN);
+
+        assertSchema(MAIN, person("mail: String  b: I32?  a: I32?  c: I32?"));
+    }
+
+    @Test
+    void indexThatComesBackHasTheRowsThatWereWrittenWithoutIt() {
+        fork(MAIN, "dev");
+        test.migrate("dev", person("mail: String @index"));
+        var pick = MergeRequest.of(test.graph.head("dev").toString(), MAIN, "ann");
+        var _ = test.graph.merge(pick.source(MergeRequest.Source.CHERRY_PICK));
+        test.graph.fillIndexes(MAIN, _ -> {});
+        test.migrate(MAIN, person("mail: String"));
+        test.commit(test.person("bob", "mail", "a"));
+
+        merge("dev", MAIN);
+
+        try (GraphView view = test.graph.view(ViewAddress.MAIN)) {
+            var type = view.schema().node("Person").orElseThrow();
+            assertThat(type.shape().indexes()).hasSize(1);
+            assertThat(view.find(type, Map.of("mail", "a"), Optional.empty(), 9)).hasSize(2);
+        }
+    }
+
+    @Test
+    void commitCanBePickedAfterTheSchemaChangeThatItBuildsOn() {
+        fork(MAIN, "dev");
+        test.migrate("dev", person("post: String?"));
+        var drop = MergeRequest.of(test.graph.head("dev").toString(), MAIN, "ann");
+        test.commitTo("dev", test.person("bob", "post", "b"));
+        var insert =
+                MergeRequest.of(test.graph.head("dev").toString(), MAIN, "ann")
+                        .source(MergeRequest.Source.CHERRY_PICK);
+
+        assertThatThrownBy(() -> test.graph.merge(insert))
+                .hasMessageContaining("builds on a schema change");
+        var _ = test.graph.merge(drop.source(MergeRequest.Source.CHERRY_PICK));
+
+        assertThat(test.graph.merge(insert)).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(test.property(MAIN, "bob", "post")).isEqualTo("b");
+    }
+
+    @Test
+    void readsOfAMergeGrowLinearlyWithItsBases() {
+        assertThat(readsWithBases(40)).isLessThan(3 * readsWithBases(20));
+    }
+
+    private long readsWithBases(int count) {
+        String target = "target" + count;
+        String staging = "staging" + count;
+        fork(MAIN, target, staging);
+        for (int i = 0; i < count; i++) {
+            fork(MAIN, "feature");
+            test.commitTo("feature", test.person("p" + i, "mail", "m"));
+            merge("feature", staging);
+            merge("feature", target);
+            test.graph.deleteBranch("feature");
+        }
+        test.commitTo(staging, test.person("ann", "mail", "new"));
+        long reads = test.store.accessesOf(() -> merge(staging, target));
+        assertThat(test.state(target)).isEqualTo(test.state(staging));
+        return reads;
+    }
+}
