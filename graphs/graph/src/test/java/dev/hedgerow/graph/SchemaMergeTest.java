@@ -106,6 +106,64 @@ class SchemaMergeTest {
     }
 
     @Test
+    void typeThatWasPickedKeepsWhatTheTargetHasChangedSince() {
+        fork(MAIN, "dev");
+        test.migrate("dev", and("node Item { id: I64 @key  size: I32? @unique  note: String? }"));
+        var pick = MergeRequest.of(test.graph.head("dev").toString(), MAIN, "ann");
+        var _ = test.graph.merge(pick.source(MergeRequest.Source.CHERRY_PICK));
+        test.migrate(MAIN, and("node Item { id: I64 @key  size: I64? }"));
+
+        merge("dev", MAIN);
+
+        assertSchema(MAIN, and("node Item { id: I64 @key  size: I64? }"));
+    }
+
+    /** Makes the two branches the merge bases of main and staging. */
+    private void mergeIntoBoth(String one, String other) {
+        for (String feature : List.of(one, other)) {
+            merge(feature, "staging");
+            merge(feature, MAIN);
+        }
+        test.commitTo("staging", test.person("bob", "mail", "b"));
+    }
+
+    private void revertMainTo(ViewAddress state) {
+        test.graph.revertTo(MergeRequest.RevertTo.of(MAIN, state, "ann"), _ -> {}).orThrow();
+    }
+
+    @Test
+    void typeThatOneBaseDroppedAndTheOtherIndexedCanBeRestored() {
+        test.migrate(MAIN, and("node Item { id: I64 @key  size: I32? }"));
+        var withItem = new ViewAddress.AtCommit(test.graph.head(MAIN));
+        fork(MAIN, "staging", "drop", "index");
+        test.migrate("drop", and(""));
+        test.migrate("index", and("node Item { id: I64 @key  size: I32? @index }"));
+        mergeIntoBoth("drop", "index");
+        revertMainTo(withItem);
+
+        merge("staging", MAIN);
+
+        assertSchema(MAIN, and("node Item { id: I64 @key  size: I32? }"));
+    }
+
+    @Test
+    void propertyThatOneBaseDroppedCanBeRestoredAndConverted() {
+        test.migrate(MAIN, person("mail: String  age: String?"));
+        test.commit(test.person("ann", "mail", "a", "age", "30"));
+        var withAge = new ViewAddress.AtCommit(test.graph.head(MAIN));
+        fork(MAIN, "staging", "drop", "insert");
+        test.migrate("drop", person("mail: String"));
+        test.commitTo("insert", test.person("cid", "mail", "c"));
+        mergeIntoBoth("drop", "insert");
+        revertMainTo(withAge);
+        test.migrate(MAIN, person("mail: String  age: I32?"));
+
+        merge("staging", MAIN);
+
+        assertThat(test.property(MAIN, "ann", "age")).isEqualTo(30L);
+    }
+
+    @Test
     void typeThatWasBuiltInStepsMergesWithItsFinalDefinition() {
         String item = "node Item { id: I64 @key  kind: enum(%s)? %s }";
         String last = and(item.formatted("a, b", "count: I32 @default(1) @index"));
@@ -142,12 +200,8 @@ class SchemaMergeTest {
         fork(MAIN, "staging", "optional", "age");
         test.migrate("optional", person("mail: String?"));
         test.migrate("age", person("mail: String  age: I64?"));
-        for (String feature : List.of("optional", "age")) {
-            merge(feature, "staging");
-            merge(feature, MAIN);
-        }
+        mergeIntoBoth("optional", "age");
         test.migrate(MAIN, person("mail: String  age: I64?"));
-        test.commitTo("staging", test.person("bob", "mail", "b"));
 
         merge("staging", MAIN);
         merge(MAIN, "staging");

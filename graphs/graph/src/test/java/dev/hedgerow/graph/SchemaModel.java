@@ -84,6 +84,15 @@ final class SchemaModel {
             return select(parts, type, Column.class);
         }
 
+        private Map<String, Object> firstDefinition(String type) {
+            Commit first =
+                    reach.stream()
+                            .filter(each -> each.parts.containsKey(type))
+                            .min(Comparator.comparingLong(each -> each.created))
+                            .orElseThrow();
+            return definition(first.parts, type);
+        }
+
         private String unused(String prefix) {
             return IntStream.iterate(0, generation -> generation + 1)
                     .mapToObj(generation -> prefix + generation + "/")
@@ -219,15 +228,21 @@ final class SchemaModel {
     }
 
     static Merge merge(Commit ours, Commit theirs) {
-        Map<String, Object> base = base(ours.reach, theirs.reach);
+        Map<String, Object> base = new TreeMap<>(base(ours.reach, theirs.reach));
+        for (String type : ours.types().keySet()) {
+            if (theirs.parts.containsKey(type) && definition(base, type).isEmpty()) {
+                Map<String, Object> common = ours.firstDefinition(type);
+                common.entrySet().retainAll(theirs.firstDefinition(type).entrySet());
+                base.keySet().removeIf(each -> each.startsWith(type) && !isRow(each));
+                base.putAll(common);
+            }
+        }
         Map<String, Object> merged = merged(base, ours.parts, theirs.parts);
         boolean isRejected = false;
         for (Commit side : List.of(ours, theirs)) {
             Commit other = side.equals(ours) ? theirs : ours;
             for (String type : side.types().keySet()) {
-                if (!other.parts.containsKey(type)
-                        && base.keySet().stream()
-                                .anyMatch(each -> each.startsWith(type) && !isRow(each))) {
+                if (!other.parts.containsKey(type) && !definition(base, type).isEmpty()) {
                     isRejected |= !definition(side.parts, type).equals(definition(base, type));
                     merged.keySet().removeIf(each -> each.startsWith(type));
                 }

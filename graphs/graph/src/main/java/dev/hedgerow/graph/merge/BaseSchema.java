@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EdgeType;
@@ -14,6 +15,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The schema of a merge base, as a map from its parts to their values. A virtual base merges the
  * maps of its states as it merges their rows. A part on which they disagree is {@link
  * JoinedRow#UNSETTLED}, so it conflicts unless ours and theirs agree on it.
+ *
+ * <p>For a type that both sides have added, the base is what their first definitions have in
+ * common. So a side can change or drop such a part, as it could after a merge.
  */
 final class BaseSchema {
     /** The owner of the parts that belong to no type. */
@@ -52,42 +58,70 @@ final class BaseSchema {
 
     private static final Object ONLY = "";
 
-    private final List<Schema> states;
+    private final MergeBase.State base;
+    private final SchemaHistory history;
 
     /** The position in ours of each edge type that both sides have. */
     private final Map<Integer, Integer> shared = new HashMap<>();
 
     private final Map<Integer, Map<Kind, Map<Object, Object>>> byType = new HashMap<>();
 
-    BaseSchema(
-            MergeBase.State base,
-            Function<BranchOverlay, Schema> schemas,
-            Schema ours,
-            Schema theirs) {
-        states = base.states().stream().map(schemas).distinct().toList();
+    BaseSchema(MergeBase.State base, SchemaHistory history, Schema ours, Schema theirs) {
+        this.base = base;
+        this.history = history;
         ours.edges().stream()
                 .filter(type -> theirs.find(type.number()).isPresent())
                 .forEach(type -> shared.put(type.number(), shared.size()));
         var known = new IdentityHashMap<Schema, Map<Part, Object>>();
         Map<Part, Object> merged =
                 base.<Map<Part, Object>>merge(
-                        state -> known.computeIfAbsent(schemas.apply(state), this::parts),
+                        state -> known.computeIfAbsent(schemaOf(state), this::parts),
                         JoinedRow::joined,
                         JoinedRow::agreed);
-        merged.forEach((part, value) ->
-                byType.computeIfAbsent(part.type(), _ -> new HashMap<>())
-                        .computeIfAbsent(part.kind(), _ -> new HashMap<>())
-                        .put(part.id(), value));
+        merged.forEach(this::put);
+        types(ours)
+                .map(EntityType::number)
+                .filter(type -> theirs.find(type).isPresent() && !has(type))
+                .forEach(type -> {
+                    Map<Part, Object> common = firstParts(ours, type);
+                    common.entrySet().retainAll(firstParts(theirs, type).entrySet());
+                    byType.remove(type);
+                    common.forEach(this::put);
+                });
     }
 
-    /** The different schemas of the states that the base consists of. */
-    List<Schema> states() {
-        return states;
+    private void put(Part part, Object value) {
+        byType.computeIfAbsent(part.type(), _ -> new HashMap<>())
+                .computeIfAbsent(part.kind(), _ -> new HashMap<>())
+                .put(part.id(), value);
     }
 
-    /** Whether the base has a type, or its states disagree on that. */
+    private Schema schemaOf(BranchOverlay state) {
+        return history.schema(state.schemaVersion());
+    }
+
+    private Map<Part, Object> firstParts(Schema side, int type) {
+        Schema first = history.firstWith(side.version(), type);
+        var parts = new HashMap<Part, Object>();
+        addParts(first, first.find(type).orElseThrow(), parts);
+        return parts;
+    }
+
+    /** Searches the schema of each state, and merges the results like the values of a row. */
+    <T> Optional<T> find(Function<Schema, Optional<T>> search) {
+        BinaryOperator<Optional<T>> either = (one, other) -> one.or(() -> other);
+        return base.<Optional<T>>merge(
+                state -> search.apply(schemaOf(state)),
+                (old, one, other) ->
+                        one.equals(old)
+                                ? other
+                                : other.equals(old) ? one : either.apply(one, other),
+                either);
+    }
+
+    /** Whether the base has a type, or one state has dropped it and another changed its rows. */
     boolean has(int type) {
-        return byType.containsKey(type);
+        return get(type, Kind.NAME) != null || !all(type, Kind.PROPERTY).isEmpty();
     }
 
     /** The value of a kind that a type has once; null if the base lacks it. */
@@ -129,9 +163,12 @@ final class BaseSchema {
         var parts = new HashMap<Part, Object>();
         schema.interfaces()
                 .forEach(each -> parts.put(new Part(GRAPH, Kind.INTERFACE, each.name()), each));
-        Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
-                .forEach(type -> addParts(schema, type, parts));
+        types(schema).forEach(type -> addParts(schema, type, parts));
         return parts;
+    }
+
+    private static Stream<EntityType> types(Schema schema) {
+        return Stream.concat(schema.nodes().stream(), schema.edges().stream());
     }
 
     private void addParts(Schema schema, EntityType type, Map<Part, Object> parts) {

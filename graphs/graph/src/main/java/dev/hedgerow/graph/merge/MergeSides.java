@@ -2,8 +2,10 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.migration.DroppedWrites;
 import dev.hedgerow.graph.migration.MergeSchemas;
+import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -12,8 +14,10 @@ import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +46,8 @@ record MergeSides(
     /** The three versions of one row, in the schema after the merge. */
     RowVersions versions(Ref ref) {
         Schema result = rows().schema();
-        return versions(ref, base(ref, result), read(ours, ref, result), read(theirs, ref, result));
+        return versions(
+                ref, joined(ref, result), read(ours, ref, result), read(theirs, ref, result));
     }
 
     /** Whether the merged branch has another version of a row than the base. */
@@ -52,17 +57,64 @@ record MergeSides(
                 && !Objects.equals(base(ref, result), read(theirs, ref, result));
     }
 
-    /** The three versions of a row, if they were read already. */
+    /**
+     * The three versions of a row, if they were read already.
+     *
+     * @param before as {@link MergeBase.State#read} gives it
+     */
     RowVersions versions(
             Ref ref,
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> our,
             @Nullable Map<Integer, Object> their) {
-        return new Incarnations(ours, theirs, rows(), inherited, ref).aligned(before, our, their);
+        return new Incarnations(ours, theirs, rows(), inherited, ref)
+                .aligned(recomputed(ref, rows().schema(), before), our, their);
     }
 
     private @Nullable Map<Integer, Object> base(Ref ref, Schema to) {
+        return recomputed(ref, to, joined(ref, to));
+    }
+
+    private @Nullable Map<Integer, Object> joined(Ref ref, Schema to) {
         return base.read(state -> read(state, ref, to));
+    }
+
+    /**
+     * Repeats, for the row of a virtual base, the conversions that came after all its states. They
+     * saw the merged inputs, and the merge of the results of each state can be another value.
+     */
+    private @Nullable Map<Integer, Object> recomputed(
+            Ref ref, Schema to, @Nullable Map<Integer, Object> joined) {
+        if (joined == null || !base.isVirtual()) {
+            return joined;
+        }
+        EntityType type = to.find(ref.type()).orElseThrow();
+        if (type.shape().conversions().isEmpty()) {
+            return joined;
+        }
+        var row = new LinkedHashMap<>(joined);
+        schemas.convertedAfter(base.states(), type)
+                .forEach((property, from) -> {
+                    EntityType stored = from.find(ref.type()).orElseThrow();
+                    RowConverter converter =
+                            schemas.converter(from, stored, type, property.number());
+                    Map<Integer, Object> inputs = base(ref, from);
+                    if (inputs == null) {
+                        return;
+                    }
+                    boolean isUnsettled =
+                            stored.properties().stream()
+                                    .filter(converter::reads)
+                                    .map(input -> inputs.get(input.number()))
+                                    .anyMatch(JoinedRow.UNSETTLED::equals);
+                    row.compute(
+                            property.number(),
+                            (number, _) ->
+                                    isUnsettled
+                                            ? JoinedRow.UNSETTLED
+                                            : converter.convert(inputs).get(number));
+                });
+        return row;
     }
 
     private @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref, Schema to) {

@@ -101,7 +101,7 @@ final class SchemaMerge {
                         then,
                         present.schema(),
                         graphContext.schemaLineage(reader, branch.schemaVersion()));
-        checkNotErased(reader, graphContext, present.schema(), reverted);
+        checkNotErased(reader, graphContext, present.schema(), reverted, earlier);
         return new Result(
                 present.schema(), new RowMapper(reverted), true, List.of(branch.schemaVersion()));
     }
@@ -174,7 +174,7 @@ final class SchemaMerge {
                 merge.checkInputs(history, ours);
                 return existing(ours);
             }
-            checkNotErased(reader, context, ours, merged);
+            checkNotErased(reader, context, ours, merged, theirs.version());
             return fresh(checked(merge, merged), List.of(ours.version()));
         } catch (BothChanged e) {
             throw HedgerowException.of(
@@ -212,7 +212,7 @@ final class SchemaMerge {
     }
 
     private ThreeWaySchema threeWay(MergeBase.State base, Schema theirs) {
-        return new ThreeWaySchema(new BaseSchema(base, this::schemaOf, ours, theirs), ours, theirs);
+        return new ThreeWaySchema(new BaseSchema(base, history, ours, theirs), ours, theirs);
     }
 
     private int nextVersion() {
@@ -244,9 +244,13 @@ final class SchemaMerge {
         return Schemas.compare(one, other).isEmpty();
     }
 
-    /** Rows that have not changed are not checked again, so they would lack a required value. */
+    /**
+     * Rows that have not changed are not checked again, so they would lack a required value.
+     *
+     * @param source the version from which parts return
+     */
     private static void checkNotErased(
-            Reader reader, GraphContext graphContext, Schema before, Schema after) {
+            Reader reader, GraphContext graphContext, Schema before, Schema after, int source) {
         for (TypeRowCodec rows : new RowMapper(after).all()) {
             EntityType type = rows.type();
             for (Property property : type.properties()) {
@@ -255,7 +259,11 @@ final class SchemaMerge {
                                 .flatMap(old -> old.shape().find(property.number()))
                                 .isEmpty()
                         && ErasedRows.hasProperty(
-                                reader, graphContext.id(), type.number(), property.number())) {
+                                reader,
+                                graphContext.id(),
+                                source,
+                                type.number(),
+                                property.number())) {
                     throw HedgerowException.of(
                             Failure.WRONG_STATE,
                             "This would bring back %s.%s, which is required and was erased. Create a branch at that commit, and drop the property there"

@@ -62,15 +62,14 @@ final class ThreeWaySchema {
                 throw new BothChanged(type.name() + "." + input.name());
             }
         }
-        for (Schema state : base.states()) {
-            Optional<Property> lost =
-                    state.find(type.number())
-                            .flatMap(old -> side.droppedValue(history, state.version(), old));
-            if (lost.isPresent()) {
-                throw new BothChanged(
-                        "changed %s.%s".formatted(type.name(), lost.get().name()),
-                        "one has dropped it and the other has converted it, so its values would be lost. Revert the conversion, or drop the property on both");
-            }
+        Optional<Property> lost =
+                base.find(state ->
+                        state.find(type.number())
+                                .flatMap(old -> side.droppedValue(history, state.version(), old)));
+        if (lost.isPresent()) {
+            throw new BothChanged(
+                    "changed %s.%s".formatted(type.name(), lost.get().name()),
+                    "one has dropped it and the other has converted it, so its values would be lost. Revert the conversion, or drop the property on both");
         }
     }
 

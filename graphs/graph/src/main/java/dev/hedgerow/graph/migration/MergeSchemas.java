@@ -10,6 +10,8 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
@@ -38,7 +40,9 @@ public final class MergeSchemas {
     private final RowMapper result;
     private final Schema target;
     private final IdentityHashMap<BranchOverlay, Integer> versions = new IdentityHashMap<>();
-    private final Map<List<Integer>, RowConverter> converters = new HashMap<>();
+    private final Map<List<?>, RowConverter> converters = new HashMap<>();
+    private final IdentityHashMap<EntityType, Map<Property, Schema>> convertedLater =
+            new IdentityHashMap<>();
     private final Map<Integer, RowRules> rules = new HashMap<>();
     private final Set<Integer> rewritten = new HashSet<>();
     private final Map<Integer, EntityType> scanned = new TreeMap<>();
@@ -188,6 +192,51 @@ public final class MergeSchemas {
                                 from.version(),
                                 from.find(type).orElseThrow(),
                                 to.find(type).orElseThrow()));
+    }
+
+    /**
+     * The properties of a type that were converted after all states of the merge base, each with
+     * the schema that has its inputs.
+     */
+    public Map<Property, Schema> convertedAfter(List<BranchOverlay> states, EntityType type) {
+        return convertedLater.computeIfAbsent(type, _ -> findConverted(states, type));
+    }
+
+    private Map<Property, Schema> findConverted(List<BranchOverlay> states, EntityType type) {
+        var converted = new LinkedHashMap<Property, Schema>();
+        type.shape()
+                .conversions()
+                .forEach((number, conversion) -> {
+                    if (number != RowDefinition.ROWS
+                            && history.schema(conversion.from()).find(type.number()).isPresent()
+                            && states.stream().allMatch(state -> computes(state, type, number))) {
+                        converted.put(
+                                type.shape().property(number), history.schema(conversion.from()));
+                    }
+                });
+        return converted;
+    }
+
+    /** Whether a state has never had a converted property, nor dropped one of its inputs. */
+    private boolean computes(BranchOverlay state, EntityType type, int property) {
+        Schema own = of(state).schema();
+        return !history.hadProperty(own.version(), type.number(), property)
+                && own.find(type.number())
+                        .filter(stored -> converter(own, stored, type, property).hasDroppedInput())
+                        .isEmpty();
+    }
+
+    /** The conversion that computes one property of a type from the rows of a schema. */
+    public RowConverter converter(Schema from, EntityType stored, EntityType to, int property) {
+        return converters.computeIfAbsent(
+                List.of(from.version(), to, property),
+                _ ->
+                        new RowConverter(
+                                history,
+                                from.version(),
+                                stored,
+                                to,
+                                List.of(to.shape().property(property))));
     }
 
     /** Reports what a merged row violates, and returns it without values that do not convert. */

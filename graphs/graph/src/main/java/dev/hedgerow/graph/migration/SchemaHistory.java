@@ -85,6 +85,16 @@ public final class SchemaHistory {
                 });
     }
 
+    /** The oldest version that has a type, among one that has it and its ancestors. */
+    public Schema firstWith(int version, int type) {
+        return ancestors.computeIfAbsent(version, lineage::apply).stream()
+                .sorted()
+                .map(this::schema)
+                .filter(each -> each.find(type).isPresent())
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Whether a version is the other one, or was derived from it. */
     public boolean contains(int version, int other) {
         return ancestors.computeIfAbsent(version, lineage::apply).contains(other);

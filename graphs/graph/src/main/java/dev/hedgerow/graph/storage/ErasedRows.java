@@ -39,8 +39,20 @@ public final class ErasedRows {
         tx.put(GraphKeys.GRAPH.key(graph.value(), "ep", type, property), Tuple.of());
     }
 
-    public static boolean hasProperty(Reader reader, GraphId graph, int type, int property) {
-        return reader.get(GraphKeys.GRAPH.key(graph.value(), "ep", type, property)).isPresent();
+    /**
+     * Whether the commits with a schema version can have lost the values of a property. A version
+     * that is newer than the erasure has added the property again.
+     */
+    public static boolean hasProperty(
+            Reader reader, GraphId graph, int version, int type, int property) {
+        return reader.get(GraphKeys.GRAPH.key(graph.value(), "ep", type, property))
+                .filter(mark ->
+                        mark.stamp()
+                                .isAfter(
+                                        reader.get(GraphKeys.schema(graph, version))
+                                                .orElseThrow()
+                                                .stamp()))
+                .isPresent();
     }
 
     private static Key editsKey(GraphId graph) {

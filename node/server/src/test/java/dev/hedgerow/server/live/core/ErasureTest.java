@@ -500,6 +500,29 @@ final class ErasureTest {
     }
 
     @Test
+    void propertyThatADraftErasedEarlierCanBeRestored() throws IOException {
+        String type = "node P { id: I64 @key  %s }";
+        try (var server = new LiveServer(folder)) {
+            create(server, type.formatted(""), "CREATE (:P {id: 1})");
+            ok(server.post(GRAPH + "/branches", Map.of("name", "draft")));
+            applied(server, "draft", type.formatted("ssn: String?"), false);
+            report(
+                    server,
+                    applied(server, "draft", type.formatted(""), true).get("erasure").asString());
+            applied(server, "main", type.formatted("ssn: String?"), false);
+            query(server, "main", "MATCH (p:P) SET p.ssn = 'x'");
+            applied(server, "main", type.formatted("ssn: String"), false);
+            String last = query(server, "main", "CREATE (:P {id: 2, ssn: 'x'})").text("commit");
+            applied(server, "main", type.formatted(""), false);
+
+            ok(server.post(GRAPH + "/revert-to", Map.of("at", last)));
+
+            assertThat(query(server, "main", "MATCH (p:P) RETURN collect(p.ssn)").body())
+                    .contains("[\"x\",\"x\"]");
+        }
+    }
+
+    @Test
     void erasureThatOneBranchForbidsChangesNoOther() throws IOException {
         try (var server = new LiveServer(folder)) {
             create(server, SCHEMA, "CREATE (:Customer {id: 'ann'})");
