@@ -268,9 +268,9 @@ public final class Session {
         });
     }
 
-    /** Returns the latest commits of the branch, newest first. */
+    /** Returns the latest commits up to the session's branch, tag, commit or time, newest first. */
     public List<Commit> log(int limit) {
-        return call(() -> graph.log(branch(), Optional.empty(), limit));
+        return call(() -> graph.log(at, Optional.empty(), limit));
     }
 
     /** Returns the names of all branches of the graph, sorted. */

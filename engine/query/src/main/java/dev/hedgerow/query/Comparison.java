@@ -31,16 +31,17 @@ public record Comparison(
      * Two immutable versions of a graph, on which the same queries run.
      *
      * @param merge present if the second version is the result of a previewed merge
+     * @param request that of the previewed merge
      */
     public record Versions(
-            GraphVersion from, GraphVersion to, Optional<MergePreview> merge, Source source) {
+            GraphVersion from, GraphVersion to, Optional<MergePreview> merge, Optional<MergeRequest> request) {
         /** The first version twice, so that nothing changes. */
         Versions unchanged() {
             return new Versions(
                     from,
                     from,
                     Optional.empty(),
-                    new Source(source.from(), source.from(), Optional.empty()));
+                    Optional.empty());
         }
 
         /** The older of the two erasure epochs. */
@@ -57,13 +58,6 @@ public record Comparison(
             return to.commit();
         }
     }
-
-    /**
-     * How two versions were addressed.
-     *
-     * @param to for a merge, its target
-     */
-    public record Source(ViewAddress from, ViewAddress to, Optional<MergeRequest> merge) {}
 
     /**
      * The rows that differ, regardless of their order.

@@ -302,7 +302,7 @@ final class QueryExecutor {
                         "The merge of '%s' into '%s' has %d conflicts. Resolve them first."
                                 .formatted(from, into, conflicts));
             }
-            call.pair().set(pair(merged.base(), call.at(), merge, merged));
+            call.pair().set(pair(merged.base(), merge, merged));
             return merged.result();
         }
         throw HedgerowException.of(
@@ -328,7 +328,7 @@ final class QueryExecutor {
                 versions.get(graph, from, deadline),
                 versions.get(graph, to, deadline),
                 Optional.empty(),
-                new Comparison.Source(from, to, Optional.empty()));
+                Optional.empty());
     }
 
     Comparison.Versions pair(
@@ -336,15 +336,13 @@ final class QueryExecutor {
         MergedVersion merged = versions.merged(graph, merge, deadline);
         GraphVersion before =
                 from.isPresent() ? versions.get(graph, from.get(), deadline) : merged.base();
-        return pair(before, from.orElse(new ViewAddress.Head(merge.into())), merge, merged);
+        return pair(before, merge, merged);
     }
 
     private static Comparison.Versions pair(
-            GraphVersion before, ViewAddress at, MergeRequest merge, MergedVersion merged) {
-        var source =
-                new Comparison.Source(at, new ViewAddress.Head(merge.into()), Optional.of(merge));
+            GraphVersion before, MergeRequest merge, MergedVersion merged) {
         return new Comparison.Versions(
-                before, merged.result(), Optional.of(merged.preview()), source);
+                before, merged.result(), Optional.of(merged.preview()), Optional.of(merge));
     }
 
     /** Runs work as one tracked, read-only query on immutable versions. */

@@ -69,43 +69,27 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                         memory -> memory.bind(work)));
     }
 
-    private ViewAddress.AtTimestamp exactly(ViewAddress at, CommitTimestamp commit) {
-        try (GraphView view = graph().view(at, commit)) {
-            return view.address();
-        }
-    }
-
     /** The statement's commit; for the preview of a merge, that of the target. */
-    private ViewAddress.AtTimestamp own() {
-        Comparison.Versions pair = call.pair().get();
-        return pair != null
-                ? exactly(pair.source().to(), version.commit())
-                : releases.read(graph(), call.at(), at -> exactly(at, version.commit()));
+    private ViewAddress.AtCommit own() {
+        return new ViewAddress.AtCommit(version.commit());
     }
 
     /** The end of a difference that names none: {@link #own}, or the head behind a release. */
-    private ViewAddress.AtTimestamp newest() {
+    private ViewAddress.AtCommit newest() {
         return call.pair().get() == null
                         && call.at() instanceof ViewAddress.Head(String branch)
                         && releases.find(graph(), branch).isPresent()
-                ? resolve(call.at())
+                ? new ViewAddress.AtCommit(graph().head(branch))
                 : own();
     }
 
-    private ViewAddress resolve(Object view) {
+    private ViewAddress.AtCommit resolve(Object view) {
         if (view instanceof Instant time) {
-            ViewAddress.AtTimestamp newest = newest();
-            try (GraphView open = graph().view(newest)) {
-                return time.isBefore(open.commit().instant())
-                        ? new ViewAddress.AtTime(newest.branch(), time)
-                        : newest;
+            try (GraphView open = graph().view(newest())) {
+                return open.addressAt(time);
             }
         }
-        return resolve(ViewAddress.parse((String) view));
-    }
-
-    private ViewAddress.AtTimestamp resolve(ViewAddress view) {
-        try (GraphView open = graph().view(view)) {
+        try (GraphView open = graph().view(ViewAddress.parse((String) view))) {
             return open.address();
         }
     }
@@ -113,9 +97,9 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     @Override
     public Rows<Change> changes(ResourceAccount account) {
         Comparison.Versions pair = call.pair().get();
-        ViewAddress.AtTimestamp end = newest();
+        ViewAddress.AtCommit end = newest();
         return toVersion(
-                pair == null ? mergeBase(end) : exactly(pair.source().from(), pair.fromCommit()),
+                pair == null ? mergeBase(end) : new ViewAddress.AtCommit(pair.fromCommit()),
                 end,
                 account);
     }
@@ -127,36 +111,31 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
             return name;
         }
         var tip = version.lineage().tip();
-        if (graph().findBranch(tip.name()).isPresent()) {
-            try (GraphView head = graph().view(new ViewAddress.Head(tip.name()))) {
-                if (head.lineage().follows(tip.branch())) {
-                    return tip.name();
-                }
-            }
+        if (graph().isNamed(tip)) {
+            return tip.name();
         }
         throw noBase("the branch of '%s' was deleted".formatted(call.at()));
     }
 
-    private ViewAddress mergeBase(ViewAddress.AtTimestamp end) {
+    private ViewAddress mergeBase(ViewAddress.AtCommit end) {
         String branch = branch();
         Optional<String> parent = graph().branch(branch).parent();
         if (parent.isEmpty()) {
             return end;
         }
-        ViewAddress base =
+        ViewAddress.AtTimestamp base =
                 parent.filter(name -> graph().findBranch(name).isPresent())
                         .flatMap(name -> graph().mergeBase(branch, name))
                         .orElseThrow(() ->
                                 noBase(
                                         "no single commit is the merge base of '%s' and its parent"
                                                 .formatted(branch)));
-        try (GraphView view = graph().view(base);
-                GraphView last = graph().view(end)) {
-            if (!view.commit().isAfter(last.commit())) {
+        try (GraphView view = graph().view(base)) {
+            if (!view.commit().isAfter(end.commit())) {
                 return base;
             }
             // The statement reads the past, or a concurrent merge has overtaken it.
-            if (view.address().branch().equals(branch)) {
+            if (base.branch().equals(branch)) {
                 return end;
             }
         }
@@ -188,7 +167,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 account,
                                 () ->
                                         previewed(
-                                                pair.source().merge().orElseThrow(),
+                                                pair.request().orElseThrow(),
                                                 pair.merge().get(),
                                                 own,
                                                 account));
@@ -298,7 +277,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
 
     @Override
     public Rows<Revision> history(String elementId, Optional<Ends> ends, ResourceAccount account) {
-        ViewAddress.AtTimestamp own = own();
+        ViewAddress.AtCommit own = own();
         Optional<EntityKey> key =
                 VisibleChanges.key(version.schema(), elementId, ends)
                         .map(each ->
@@ -313,8 +292,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 () ->
                                         graph()
                                                 .history(
-                                                        own.branch(),
-                                                        version.schema(),
+                                                        own, version.schema(),
                                                         key.get(),
                                                         before(last.map(Revision::commit)),
                                                         REVISIONS)
@@ -328,15 +306,14 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
      * a deleted one.
      */
     private EntityKey orDeletedEdge(
-            ViewAddress.AtTimestamp own, EntityKey.NodeKey node, ResourceAccount account) {
+            ViewAddress.AtCommit own, EntityKey.NodeKey node, ResourceAccount account) {
         try (GraphView view = graph().view(own)) {
             if (view.node(node).isPresent()
                     || !read(
                                     account,
                                     () ->
                                             graph().history(
-                                                            own.branch(),
-                                                            node,
+                                                            own, version.schema(), node,
                                                             before(Optional.empty()),
                                                             1))
                             .isEmpty()) {
@@ -378,12 +355,12 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
 
     @Override
     public Rows<Commit> log(ResourceAccount account) {
-        String branch = own().branch();
+        
         return Rows.paged(last ->
                 read(
                         account,
                         () ->
-                                graph().log(branch, before(last), PAGE).stream()
+                                graph().log(own(), before(last), PAGE).stream()
                                         .map(QueryHistory::commit)
                                         .toList()));
     }

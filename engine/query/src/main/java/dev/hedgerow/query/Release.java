@@ -18,13 +18,16 @@ public record Release(
      * A released state.
      *
      * @param commit the newest commit that the state contains
-     * @param view the address of the state, which the store keeps readable. Its timestamp can be
-     *     later than the commit.
      * @param reason why the state was released although a check failed; empty if all checks passed
      */
-    public record Version(CommitTimestamp commit, ViewAddress.AtTimestamp view, String reason) {
+    public record Version(CommitTimestamp commit, String reason) {
+        /** The address of the state, which the store keeps readable. */
+        public ViewAddress view() {
+            return new ViewAddress.AtCommit(commit);
+        }
+
         public Version because(String text) {
-            return new Version(commit, view, text);
+            return new Version(commit, text);
         }
     }
 

@@ -83,7 +83,7 @@ public final class Releases {
     private ViewAddress resolve(Graph graph, ViewAddress at) {
         return at instanceof ViewAddress.Head(String branch)
                 ? find(graph, branch)
-                        .<ViewAddress>map(release -> release.version().view())
+                        .map(release -> release.version().view())
                         .orElse(at)
                 : at;
     }
@@ -140,16 +140,13 @@ public final class Releases {
                             version(fields, 3),
                             fields.string(1),
                             Instant.ofEpochMilli(fields.number(2)),
-                            fields.size() == 7
+                            fields.size() == 5
                                     ? Optional.empty()
-                                    : Optional.of(version(fields, 7)));
+                                    : Optional.of(version(fields, 5)));
         }
 
         private static Release.Version version(Tuple fields, int from) {
-            return new Release.Version(
-                    fields.stamp(from),
-                    new ViewAddress.AtTimestamp(fields.string(from + 1), fields.stamp(from + 2)),
-                    fields.string(from + 3));
+            return new Release.Version(fields.stamp(from + 1), fields.string(from));
         }
 
         static Tuple row(Branch branch, Release release) {
@@ -167,10 +164,7 @@ public final class Releases {
         private static void add(List<Object> fields, Release.Version version) {
             fields.addAll(
                     List.of(
-                            version.commit(),
-                            version.view().branch(),
-                            version.view().timestamp(),
-                            version.reason()));
+                            version.reason(), version.commit()));
         }
     }
 
@@ -184,21 +178,8 @@ public final class Releases {
     public Release.Version prepare(
             Graph graph, String branch, Optional<CommitTimestamp> commit, Deadline deadline) {
         commit.ifPresent(wanted -> requireOnBranch(graph, branch, wanted));
-        ViewAddress readable =
-                find(graph, branch).stream()
-                        .flatMap(release ->
-                                Stream.concat(
-                                        Stream.of(release.version()), release.previous().stream()))
-                        .filter(version -> commit.equals(Optional.of(version.commit())))
-                        .<ViewAddress>map(Release.Version::view)
-                        .findFirst()
-                        .orElseGet(() -> new ViewAddress.Head(branch));
-        ViewAddress.AtTimestamp view;
-        try (GraphView open =
-                commit.isPresent() ? graph.view(readable, commit.get()) : graph.view(readable)) {
-            view = open.address();
-        }
-        return new Release.Version(verified(graph, view, deadline).commit(), view, "");
+        var view = new ViewAddress.AtCommit(commit.orElseGet(() -> graph.head(branch)));
+        return new Release.Version(verified(graph, view, deadline).commit(), "");
     }
 
     /**
@@ -227,10 +208,7 @@ public final class Releases {
 
     /** Fails unless the branch has the commit, which it can have inherited. */
     private static void requireOnBranch(Graph graph, String branch, CommitTimestamp commit) {
-        boolean found =
-                graph.log(branch, Optional.of(commit.next()), 1).stream()
-                        .anyMatch(each -> each.id().equals(commit));
-        if (!found) {
+        if (!graph.hasInLog(branch, commit)) {
             throw HedgerowException.of(
                     Failure.COMMIT_NOT_FOUND,
                     "The branch '%s' does not have the commit %s.".formatted(branch, commit));
@@ -244,7 +222,7 @@ public final class Releases {
      */
     GraphVersion verified(Graph graph, ViewAddress at, Deadline deadline) {
         GraphVersion version = versions.get(graph, at, deadline);
-        try (GraphView view = graph.view(at, version.commit())) {
+        try (GraphView view = graph.view(new ViewAddress.AtCommit(version.commit()))) {
             long stored = 0;
             for (NodeType type : view.schema().nodes()) {
                 boolean isRetiredIds =
@@ -272,16 +250,14 @@ public final class Releases {
         // A timestamp beyond the retention must get its new protection before it loses the old one.
         // A rollback swaps two protections, so it needs a third name meanwhile.
         Key moving = QueryKeys.kept(graph, name, "moving");
-        CommitTimestamp released = release.version().view().timestamp();
+        CommitTimestamp released = open.timestampToProtect(tx.snapshot(), release.commit());
+        Optional<CommitTimestamp> previous =
+                release.previous()
+                        .map(version -> open.timestampToProtect(tx.snapshot(), version.commit()));
         tx.protect(moving, open.keys(), released);
-        release.previous()
-                .ifPresentOrElse(
-                        previous ->
-                                tx.protect(
-                                        QueryKeys.kept(graph, name, "previous"),
-                                        open.keys(),
-                                        previous.view().timestamp()),
-                        () -> tx.unprotect(QueryKeys.kept(graph, name, "previous")));
+        previous.ifPresentOrElse(
+                at -> tx.protect(QueryKeys.kept(graph, name, "previous"), open.keys(), at),
+                () -> tx.unprotect(QueryKeys.kept(graph, name, "previous")));
         tx.protect(QueryKeys.kept(graph, name, "release"), open.keys(), released);
         tx.unprotect(moving);
         return release;
@@ -359,7 +335,7 @@ public final class Releases {
      */
     public static Map<KeyRange, List<Integer>> texts(GraphId graph) {
         var texts = new LinkedHashMap<KeyRange, List<Integer>>();
-        texts.put(QueryKeys.releases(graph), List.of(7, 11));
+        texts.put(QueryKeys.releases(graph), List.of(4, 6));
         texts.put(KeyRange.single(QueryKeys.lock(graph)), List.of(2));
         return texts;
     }

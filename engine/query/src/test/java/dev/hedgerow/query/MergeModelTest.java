@@ -469,7 +469,7 @@ class MergeModelTest {
                 return;
             }
             Version head = head(branch);
-            Optional<ViewAddress> base = graph.mergeBase(branch, into);
+            var base = graph.mergeBase(branch, into);
             if (base.isEmpty()) {
                 return;
             }

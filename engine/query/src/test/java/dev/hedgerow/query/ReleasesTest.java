@@ -82,7 +82,8 @@ class ReleasesTest {
         retainAWeek();
         CommitTimestamp first = fixture.mark(MAIN, 1);
         fixture.promote(MAIN, Optional.empty());
-        fixture.mark(MAIN, 2);
+        CommitTimestamp second = fixture.mark(MAIN, 2);
+        fixture.mark(MAIN, 3);
         for (int day = 0; day < 20; day++) {
             fixture.clock.advance(Duration.ofDays(1));
             fixture.store.collect();
@@ -90,7 +91,8 @@ class ReleasesTest {
         fixture.restart();
 
         assertThat(fixture.seen()).isEqualTo("[[1]]");
-        refused(Failure.HISTORY_GONE, () -> fixture.ask(new ViewAddress.AtCommit(first)));
+        assertThat(fixture.ask(new ViewAddress.AtCommit(first)).rows()).hasSize(1);
+        refused(Failure.HISTORY_GONE, () -> fixture.ask(new ViewAddress.AtCommit(second)));
     }
 
     @Test

@@ -97,7 +97,7 @@ public interface BranchEndpoints {
     /**
      * The request of {@link #LIST_COMMITS}.
      *
-     * @param on a branch. Default: {@code main}.
+     * @param on a branch, tag, commit or time, at which the log ends. Default: {@code main}.
      */
     record ListCommitsRequest(String graph, Optional<String> on, PageRequest page) {}
 

@@ -95,7 +95,7 @@ public interface RowEndpoints {
      * The request of {@link #NODE_HISTORY}.
      *
      * @param key the key as text, as for the node itself
-     * @param on a branch. Default: {@code main}.
+     * @param on a branch, tag, commit or time, at which the history ends. Default: {@code main}.
      */
     record NodeHistoryRequest(
             String graph, String type, String key, Optional<String> on, PageRequest page) {}

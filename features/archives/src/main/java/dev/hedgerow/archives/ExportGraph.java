@@ -40,11 +40,10 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
     /**
      * A commit to export.
      *
-     * @param address shows the commit while the store keeps it
      * @param account whose CPU slots and working memory it uses
      */
     public record Subject(
-            String graph, String address, String commit, Manifest.Format format, String account) {}
+            String graph, String commit, Manifest.Format format, String account) {}
 
     /** The stored request. */
     public record Request(Subject subject, String to) {}
@@ -123,8 +122,7 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
         Graph graph = core.graphs().open(new GraphId(subject.graph()));
         try (GraphView view =
                 graph.view(
-                        ViewAddress.parse(subject.address()),
-                        CommitTimestamp.parse(subject.commit()).orElseThrow())) {
+                        new ViewAddress.AtCommit(CommitTimestamp.parse(subject.commit()).orElseThrow()))) {
             Schema schema = view.schema();
             long total =
                     Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())

@@ -90,7 +90,7 @@ record ExportResource(Core core, ExportGraph operation) {
 
     /** Sends each file while it is written, the manifest last. */
     private Reply archive(
-            Call call, String name, RowResource.Pinned pinned, Manifest.Format format) {
+            Call call, String name, ViewAddress.AtCommit pinned, Manifest.Format format) {
         Graph graph =
                 core.authorizer()
                         .graph(call.principal(), Privilege.READ, RowResource.EXPORT_ROWS, name);
@@ -109,10 +109,10 @@ record ExportResource(Core core, ExportGraph operation) {
     }
 
     private static ExportGraph.Subject subject(
-            Principal principal, Graph graph, RowResource.Pinned at, Manifest.Format format) {
+            Principal principal, Graph graph, ViewAddress.AtCommit at, Manifest.Format format) {
         return new ExportGraph.Subject(
                 graph.id().value(),
-                at.address().toString(),
+                
                 at.commit().toString(),
                 format,
                 principal.account());

@@ -250,6 +250,6 @@ public final class Promotions implements OperationType<Promotions.Request> {
     }
 
     private static List<SavedQuery> saved(Graph graph, String branch) {
-        return GraphQueries.all(graph, new ViewAddress.Head(branch), graph.head(branch));
+        return GraphQueries.all(graph, graph.head(branch));
     }
 }

@@ -241,7 +241,7 @@ public final class AutomaticMerges {
             Effect effect,
             Rule rule,
             long rows) {
-        try (GraphView target = graph.view(new ViewAddress.Head(merge.into()), effect.into())) {
+        try (GraphView target = graph.view(new ViewAddress.AtCommit(effect.into()))) {
             Optional<Function<List<ChangedRow>, Interpretation>> interpreter =
                     Optional.of(reviews.interpreter())
                             .filter(each -> each.appliesTo(target.schema()))

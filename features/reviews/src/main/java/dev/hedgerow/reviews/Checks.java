@@ -165,7 +165,7 @@ public final class Checks {
         Function<SavedQuery, List<Object>> work =
                 check -> List.of(check.language(), check.text(), check.parameters(), check.name());
         Set<List<Object>> accepted =
-                checks(GraphQueries.all(graph, ViewAddress.MAIN, graph.head(Branch.MAIN))).stream()
+                checks(GraphQueries.all(graph, graph.head(Branch.MAIN))).stream()
                         .map(work)
                         .collect(Collectors.toSet());
         return check -> accepted.contains(work.apply(check));

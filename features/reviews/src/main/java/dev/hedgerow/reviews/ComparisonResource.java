@@ -85,7 +85,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                                         target,
                                         view(body.to()),
                                         QueryRequest.Limits.INTERACTIVE.timeout());
-        List<SavedQuery> queries = selected(graph, target, versions, body);
+        List<SavedQuery> queries = selected(graph, versions, body);
         return Reply.lines(lines -> {
             for (SavedQuery query : queries) {
                 // A long response ends with its token, and with an erasure.
@@ -149,13 +149,13 @@ record ComparisonResource(Core core, ReviewResource reviews) {
      * The queries are those of the target branch, so that a branch cannot weaken its own checks.
      */
     private static List<SavedQuery> selected(
-            Graph graph, ViewAddress address, Versions versions, Compare request) {
+            Graph graph, Versions versions, Compare request) {
         if (request.cypher().isPresent()) {
             return List.of(unsaved(request.cypher().get(), request.parameters().orElse(Map.of())));
         }
         CommitTimestamp commit =
                 versions.merge().map(MergePreview::into).orElse(versions.fromCommit());
-        List<SavedQuery> all = GraphQueries.all(graph, address, commit);
+        List<SavedQuery> all = GraphQueries.all(graph, commit);
         if (request.queries().isEmpty()) {
             return all.stream()
                     .filter(query -> query.kind() == Kind.CHECK || query.kind() == Kind.WATCHED)

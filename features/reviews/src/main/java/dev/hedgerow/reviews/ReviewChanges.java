@@ -204,6 +204,7 @@ final class ReviewChanges {
         StoredReview review = reviews.find(graph, id);
         Optional<CommitTimestamp> merged = review.end().flatMap(StoredReview.End::commit);
         if (merged.isPresent()) {
+            review.requireSameTarget(graph, merged.get());
             // what it has changed is what its commit does to the state before, whichever commit of
             // the target a reader has seen while it was open
             MergeRequest pick =

@@ -235,17 +235,15 @@ final class ReviewEffects {
                 checked.isAbout(effect)
                         ? checked.result()
                         : Checks.Result.notRun(
-                                saved(graph, merge, checked.into()),
+                                GraphQueries.all(graph, checked.into()),
                                 "The branch got a commit while the merge was computed: try again"));
     }
 
-    private static List<SavedQuery> saved(Graph graph, MergeRequest merge, CommitTimestamp into) {
-        return GraphQueries.all(graph, new ViewAddress.Head(merge.into()), into);
-    }
+
 
     /** Runs the checks on the newest commits, which can be later than the given heads. */
     private Checked check(Principal principal, Graph graph, MergeRequest merge, Checked heads) {
-        List<SavedQuery> all = saved(graph, merge, heads.into());
+        List<SavedQuery> all = GraphQueries.all(graph, heads.into());
         if (Checks.checks(all).isEmpty()) {
             return heads;
         }
@@ -265,7 +263,7 @@ final class ReviewEffects {
                                         graph,
                                         merge.into(),
                                         versions,
-                                        saved(graph, merge, merged.into())));
+                                        GraphQueries.all(graph, merged.into())));
                     });
         } catch (HedgerowException e) {
             if (e.failure() != Failure.LIMIT_EXCEEDED) {
@@ -295,7 +293,7 @@ final class ReviewEffects {
         MergePreview preview = preview(graph, merge, QUERIES, into);
         Schema before;
         List<SavedQuery> all;
-        try (GraphView view = graph.view(new ViewAddress.Head(merge.into()), into)) {
+        try (GraphView view = graph.view(new ViewAddress.AtCommit(into))) {
             before = view.schema();
             all = GraphQueries.all(view);
         }

@@ -230,4 +230,14 @@ record StoredReview(
         }
         return this;
     }
+
+    /** Fails with BRANCH_NOT_FOUND if another branch has taken the name of the merge's target. */
+    void requireSameTarget(Graph graph, CommitTimestamp merge) {
+        if (!graph.hasInLog(into, merge)) {
+            throw HedgerowException.of(
+                    Failure.BRANCH_NOT_FOUND,
+                    "The review %s was merged into a branch '%s' that was deleted; the current branch of that name does not have the commit %s"
+                            .formatted(id, into, merge));
+        }
+    }
 }

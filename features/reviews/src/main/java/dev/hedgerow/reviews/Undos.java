@@ -59,8 +59,10 @@ record Undos(Core core, ReviewResource reviews) {
                                         Failure.WRONG_STATE,
                                         "The review %s has no merge that could be undone"
                                                 .formatted(id)));
-        Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
-        Commit previous = open.log(review.into(), Optional.of(merge), 1).getFirst();
+        review.requireSameTarget(open, merge);
+        List<Commit> last = open.log(new ViewAddress.AtCommit(merge), Optional.empty(), 2);
+        Commit merged = last.getFirst();
+        Commit previous = last.getLast();
         boolean schemaStays =
                 Schemas.compare(
                                 open.schema(previous.schemaVersion()),

@@ -292,7 +292,7 @@ final class Rebuild {
             boolean isLast = attempt == MERGES_MAX;
             CommitTimestamp main = graph.head(Branch.MAIN);
             var checks =
-                    GraphQueries.all(graph, ViewAddress.MAIN, main).stream()
+                    GraphQueries.all(graph, main).stream()
                             .filter(each -> each.kind() == Kind.CHECK)
                             .toList();
             if (!checks.isEmpty()) {
@@ -370,10 +370,7 @@ final class Rebuild {
     private void check(List<SavedQuery> checks, CommitTimestamp head) {
         Principal principal = SourceContext.principal(graph);
         Queries queries = context.core().queries();
-        ViewAddress at;
-        try (GraphView view = graph.view(new ViewAddress.Head(branch), head)) {
-            at = view.address();
-        }
+        var at = new ViewAddress.AtCommit(head);
         var _ = queries.awaitVectors(graph, at, CHECK_TIMEOUT, false);
         Checks.Result result =
                 operation

@@ -497,7 +497,7 @@ final class ImportResource {
             try (var view =
                     core.authorizer()
                             .graph(principal, Privilege.READ, ACTION, graph)
-                            .view(head.address())) {
+                            .view(head)) {
                 return view.schema();
             }
         } catch (IOException e) {

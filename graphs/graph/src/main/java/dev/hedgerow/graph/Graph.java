@@ -19,6 +19,8 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -408,7 +410,7 @@ public final class Graph {
      * Returns the merge base, unless it is merged from several states, or on a deleted branch that
      * is no ancestor of the source.
      */
-    public Optional<ViewAddress> mergeBase(String from, String into) {
+    public Optional<ViewAddress.AtTimestamp> mergeBase(String from, String into) {
         return merger.base(from, into);
     }
 
@@ -473,16 +475,13 @@ public final class Graph {
     }
 
     /**
-     * Opens a view of a commit, through the address if that still shows it. A branch or release
-     * keeps its commit readable beyond the retention, but only at its own address.
+     * The timestamp to {@linkplain Transaction#protect protect} so that a commit stays readable. It
+     * can be later than the commit, whose own timestamp may be beyond the retention already.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException COMMIT_NOT_FOUND
      */
-    public GraphView view(ViewAddress address, CommitTimestamp commit) {
-        GraphView view = view(address);
-        if (view.commit().equals(commit)) {
-            return view;
-        }
-        view.close();
-        return view(new ViewAddress.AtCommit(commit));
+    public CommitTimestamp timestampToProtect(Reader now, CommitTimestamp commit) {
+        return ResolvedView.forReading(now, graphContext, new ViewAddress.AtCommit(commit)).at();
     }
 
     /** The newest commit of a branch, including inherited commits. */
@@ -510,7 +509,28 @@ public final class Graph {
 
     /** The commits of a branch before the given one, newest first, including inherited commits. */
     public List<Commit> log(String branch, Optional<CommitTimestamp> before, int limit) {
-        return history.log(branch, before, limit);
+        return log(new ViewAddress.Head(branch), before, limit);
+    }
+
+    /** The same for the history of any view. */
+    public List<Commit> log(ViewAddress address, Optional<CommitTimestamp> before, int limit) {
+        return history.log(address, before, limit);
+    }
+
+    /**
+     * Whether the log of a branch has a commit. A branch that has only reused the name of the
+     * commit's branch does not.
+     */
+    public boolean hasInLog(String branch, CommitTimestamp commit) {
+        return log(branch, Optional.of(commit.next()), 1).stream()
+                .anyMatch(each -> each.id().equals(commit));
+    }
+
+    /** Whether the branch of a segment still has its name, which a later branch can reuse. */
+    public boolean isNamed(Segment segment) {
+        try (var now = graphContext.store().snapshot()) {
+            return RetainedBranches.isNamed(now, id(), segment);
+        }
     }
 
     /**
@@ -528,17 +548,17 @@ public final class Graph {
      */
     public List<Commit.Revision> history(
             String branch, EntityKey entity, Optional<CommitTimestamp> before, int limit) {
-        return history(branch, schema(branch), entity, before, limit);
+        return history(new ViewAddress.Head(branch), schema(branch), entity, before, limit);
     }
 
-    /** The same for a key with the names of a schema that the branch has had. */
+    /** The same for any view, and a key with the names of a schema that it has had. */
     public List<Commit.Revision> history(
-            String branch,
+            ViewAddress address,
             Schema names,
             EntityKey entity,
             Optional<CommitTimestamp> before,
             int limit) {
-        return entityHistory.of(branch, names, entity, before, limit);
+        return entityHistory.of(address, names, entity, before, limit);
     }
 
     /**

@@ -18,7 +18,9 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.StoredVectors;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HashKey;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.InterfaceType;
@@ -30,6 +32,7 @@ import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.EntryBatch;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -165,9 +168,29 @@ public final class GraphView implements AutoCloseable {
         return found.stream().findFirst();
     }
 
-    /** An address for exactly this state. It is valid while the store keeps the timestamp. */
-    public ViewAddress.AtTimestamp address() {
-        return new ViewAddress.AtTimestamp(open.branch().name(), open.timestamp());
+    /**
+     * The address of exactly this state. A commit identifies its branch by number, so the address
+     * stays valid while any branch, tag or release shows the commit, whatever happens to names.
+     */
+    public ViewAddress.AtCommit address() {
+        return new ViewAddress.AtCommit(commit());
+    }
+
+    /**
+     * The address of the state that this view's history had at the end of a millisecond.
+     *
+     * @throws HedgerowException COMMIT_NOT_FOUND for a time before the graph was created
+     */
+    public ViewAddress.AtCommit addressAt(Instant time) {
+        CommitTimestamp end = CommitTimestamp.endOf(time).min(commit());
+        return History.log(open, Optional.of(end.next()), 1).stream()
+                .findFirst()
+                .map(last -> new ViewAddress.AtCommit(last.id()))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.COMMIT_NOT_FOUND,
+                                "The graph did not exist at %s: choose a later time"
+                                        .formatted(time)));
     }
 
     /** See {@link Graph#hashKey}. */
@@ -297,7 +320,7 @@ public final class GraphView implements AutoCloseable {
      *
      * @param values unparsed values as in a loaded row, by property name; null finds nodes without
      *     a value
-     * @throws dev.hedgerow.kernel.HedgerowException INVALID_REQUEST for a property or value that
+     * @throws HedgerowException INVALID_REQUEST for a property or value that
      *     the type cannot have
      */
     public List<Node> find(

@@ -23,7 +23,7 @@ public sealed interface ViewAddress {
         }
     }
 
-    /** A commit on any branch. */
+    /** A commit on any branch. The only address whose meaning never changes. */
     record AtCommit(CommitTimestamp commit) implements ViewAddress {
         @Override
         public String toString() {
@@ -39,7 +39,7 @@ public sealed interface ViewAddress {
         }
     }
 
-    /** A branch at a timestamp of the store, as {@link GraphView#address} returns it. */
+    /** The branch that now has this name, at a timestamp of the store. */
     record AtTimestamp(String branch, CommitTimestamp timestamp) implements ViewAddress {
         @Override
         public String toString() {

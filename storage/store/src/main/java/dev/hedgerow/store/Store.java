@@ -286,6 +286,17 @@ public interface Store extends AutoCloseable {
             return ProtectedTimestamps.of(reader, keys);
         }
 
+        /**
+         * The newest timestamp between two, both inclusive, at which these keys can be read: the
+         * second one unless it is before the horizon, else a protected one.
+         */
+        public Optional<CommitTimestamp> newestReadable(
+                Reader reader, CommitTimestamp from, CommitTimestamp to) {
+            return horizon.isAfter(to)
+                    ? ProtectedTimestamps.newest(reader, keys, from, to)
+                    : Optional.of(to);
+        }
+
         /** Changes the retention. The horizon advances when garbage collection next runs. */
         public void retain(Transaction tx, Optional<Duration> next) {
             Scopes.put(tx, new Scope(keys, next, horizon));

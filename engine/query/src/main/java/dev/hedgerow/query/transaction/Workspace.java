@@ -206,7 +206,7 @@ public final class Workspace implements AutoCloseable {
             throw conflict("the schema of what it writes");
         }
         try (GraphView view =
-                graph.view(new ViewAddress.AtTimestamp(branch.name(), head.commit()))) {
+                graph.view(new ViewAddress.AtCommit(head.commit()))) {
             Optional<EntityKey> changed =
                     view.findChangedSince(own.commit(), key -> writes.conflictsWith(key, view));
             if (changed.isPresent()) {

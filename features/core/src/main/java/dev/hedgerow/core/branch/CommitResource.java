@@ -62,7 +62,7 @@ public final class CommitResource {
         String branch = Parameters.branch(request.on());
         List<Commit> commits =
                 graph.log(
-                        branch,
+                        ViewAddress.parse(branch),
                         request.page().after().map(Parameters::commit),
                         request.page().limit());
         CommitTimestamp horizon =

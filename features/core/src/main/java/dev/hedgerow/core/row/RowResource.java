@@ -221,7 +221,7 @@ public final class RowResource {
         boolean safe = Parameters.safeNumbers(request.numbers());
         Graph open = authorizer.graph(call.principal(), Privilege.READ, READ_ROWS, request.graph());
         try (GraphView view = released(open, at)) {
-            EntityKey.NodeKey entity = nodeKey(request.type(), request.key(), view::schema);
+            EntityKey.NodeKey entity = nodeKey(request.type(), request.key(), view.schema());
             Node node =
                     view.node(stored(view.schema(), entity))
                             .filter(found -> isOf(request.type(), found))
@@ -239,11 +239,11 @@ public final class RowResource {
     }
 
     /** A composite key is a JSON array, or its values with commas between them. */
-    private static EntityKey.NodeKey nodeKey(String type, String key, Supplier<Schema> schema) {
+    private static EntityKey.NodeKey nodeKey(String type, String key, Schema schema) {
         boolean hasParts =
                 key.contains(",")
                         && !key.startsWith("[")
-                        && schema.get()
+                        && schema
                                 .node(type)
                                 .filter(found -> found.key().size() > 1)
                                 .isPresent();
@@ -290,24 +290,17 @@ public final class RowResource {
         Optional<CommitTimestamp> before = page.after().map(Parameters::commit);
         Graph open =
                 authorizer.graph(call.principal(), Privilege.READ, READ_HISTORY, request.graph());
-        EntityKey.NodeKey node =
-                nodeKey(
-                        request.type(),
-                        request.key(),
-                        () -> {
-                            try (GraphView head = open.view(new ViewAddress.Head(branch))) {
-                                return head.schema();
-                            }
-                        });
+        ViewAddress.AtCommit at;
+        Schema schema;
+        try (GraphView view = open.view(ViewAddress.parse(branch))) {
+            at = view.address();
+            schema = view.schema();
+        }
+        EntityKey.NodeKey node = nodeKey(request.type(), request.key(), schema);
         List<Commit.Revision> changes =
                 engine.charged(
                         call.principal().account(),
-                        () ->
-                                open.history(
-                                        branch,
-                                        stored(open.schema(Branch.MAIN), node),
-                                        before,
-                                        page.limit()));
+                        () -> open.history(at, schema, stored(schema, node), before, page.limit()));
         boolean isKnown =
                 changes.stream()
                         .map(Commit.Revision::change)
@@ -316,7 +309,7 @@ public final class RowResource {
                                 Stream.concat(each.before().stream(), each.after().stream()))
                         .anyMatch(each -> isOf(node.type(), each));
         if (before.isEmpty()
-                && (changes.isEmpty() || (!isKnown && open.schema(Branch.MAIN).isOpen()))) {
+                && (changes.isEmpty() || (!isKnown && schema.isOpen()))) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,
                     "There is no node %s in %s@%s, and there was none; %s"
@@ -324,7 +317,7 @@ public final class RowResource {
                                     node,
                                     open.entry().name(),
                                     branch,
-                                    open.schema(Branch.MAIN).isOpen()
+                                    schema.isOpen()
                                             ? "an open graph finds a node by its elementId(), not by a property"
                                             : "only nodes have a history"));
         }
@@ -341,25 +334,22 @@ public final class RowResource {
         return engine.queries().releases().view(graph, at);
     }
 
-    /** A commit, and an address that shows it while the store keeps it. */
-    public record Pinned(CommitTimestamp commit, ViewAddress address) {}
-
     /**
      * Resolves an address, so that several reads see one commit.
      *
      * @param released whether a branch stands for its release; otherwise for its head
      */
-    public Pinned pin(Principal principal, String graph, ViewAddress at, boolean released) {
+    public ViewAddress.AtCommit pin(Principal principal, String graph, ViewAddress at, boolean released) {
         Graph open = authorizer.graph(principal, Privilege.READ, READ_ROWS, graph);
         try (GraphView view = released ? released(open, at) : open.view(at)) {
-            return new Pinned(view.commit(), view.address());
+            return view.address();
         }
     }
 
     /** Writes every row of a commit. */
-    public void export(Principal principal, String graph, Pinned at, RowWriter writer) {
+    public void export(Principal principal, String graph, ViewAddress.AtCommit at, RowWriter writer) {
         Graph open = authorizer.graph(principal, Privilege.READ, EXPORT_ROWS, graph);
-        try (GraphView view = open.view(at.address(), at.commit())) {
+        try (GraphView view = open.view(at)) {
             var _ = view.export(writer);
         }
     }

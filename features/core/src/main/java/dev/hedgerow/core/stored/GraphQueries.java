@@ -101,13 +101,9 @@ public final class GraphQueries {
                 values);
     }
 
-    /**
-     * All queries at a commit, ordered by name. Merges can add more than {@link #MAX}.
-     *
-     * @param address shows the commit, unless it has moved on
-     */
-    public static List<SavedQuery> all(Graph graph, ViewAddress address, CommitTimestamp commit) {
-        try (GraphView view = graph.view(address, commit)) {
+    /** All queries at a commit, ordered by name. Merges can add more than {@link #MAX}. */
+    public static List<SavedQuery> all(Graph graph, CommitTimestamp commit) {
+        try (GraphView view = graph.view(new ViewAddress.AtCommit(commit))) {
             return all(view);
         }
     }

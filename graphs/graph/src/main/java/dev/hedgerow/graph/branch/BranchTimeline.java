@@ -5,7 +5,12 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.RetainedBranches;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,11 +25,26 @@ final class BranchTimeline {
         this.states = states;
     }
 
-    /** The branch until now. */
-    static BranchTimeline of(GraphContext graphContext, String branch) {
+    /** The history of an address, which is resolved only once. */
+    static BranchTimeline of(GraphContext context, ViewAddress address) {
+        ResolvedView last;
+        try (var now = context.store().snapshot()) {
+            last = ResolvedView.forReading(now, context, address);
+        }
         return new BranchTimeline(
-                CommitTimestamp.MAX,
-                at -> BranchSnapshot.open(graphContext, new ViewAddress.AtTimestamp(branch, at)));
+                last.at(), at -> BranchSnapshot.open(context, now -> asOf(now, context, last, at)));
+    }
+
+    private static ResolvedView asOf(
+            Reader now, GraphContext context, ResolvedView last, CommitTimestamp at) {
+        BranchRecord branch =
+                RetainedBranches.find(now, context.id(), last.branch().number())
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.BRANCH_NOT_FOUND,
+                                        "The branch '%s' was deleted while its history was read"
+                                                .formatted(last.branch().name())));
+        return new ResolvedView(branch, at.min(last.at())).readable(now, context);
     }
 
     /** The branch until a timestamp, also if it has been deleted since. */
@@ -36,7 +56,7 @@ final class BranchTimeline {
     /**
      * The state at a timestamp.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException HISTORY_GONE if the store no longer keeps it
+     * @throws HedgerowException HISTORY_GONE if the store no longer keeps it
      */
     BranchSnapshot at(CommitTimestamp at) {
         return states.apply(at);

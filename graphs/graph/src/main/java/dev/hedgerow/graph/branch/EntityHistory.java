@@ -8,6 +8,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.Segment;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.merge.VersionVector;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -59,12 +60,12 @@ public final class EntityHistory {
 
     /** See {@link dev.hedgerow.graph.Graph#history}. */
     public List<Revision> of(
-            String branch,
+            ViewAddress address,
             Schema names,
             EntityKey entity,
             Optional<CommitTimestamp> before,
             int limit) {
-        var timeline = BranchTimeline.of(graphContext, branch);
+        var timeline = BranchTimeline.of(graphContext, address);
         var key = new Subject(entity, Subject.type(names, entity).map(EntityType::number));
         var changes = new ArrayList<Revision>();
         for (Revision change : new Walk(timeline, key, _ -> false).before(before, limit)) {

@@ -58,14 +58,14 @@ public final class History {
     /** A log entry and the layer that contains it. */
     private record Found(Layer layer, String branch, Entry entry) {}
 
-    public List<Commit> log(String branch, Optional<CommitTimestamp> before, int limit) {
-        try (var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch))) {
+    public List<Commit> log(ViewAddress address, Optional<CommitTimestamp> before, int limit) {
+        try (var open = BranchSnapshot.open(graphContext, address)) {
             return log(open, before, limit);
         }
     }
 
     /** The commits in a view before the given one, newest first. */
-    static List<Commit> log(BranchSnapshot open, Optional<CommitTimestamp> before, int limit) {
+    public static List<Commit> log(BranchSnapshot open, Optional<CommitTimestamp> before, int limit) {
         return entries(open, before, limit).stream().map(Logged::commit).toList();
     }
 

@@ -88,7 +88,7 @@ public final class Merger {
     }
 
     /** See {@code Graph.mergeBase}. */
-    public Optional<ViewAddress> base(String from, String into) {
+    public Optional<ViewAddress.AtTimestamp> base(String from, String into) {
         GraphId graph = graphContext.id();
         return graphContext
                 .store()

@@ -3,16 +3,21 @@ package dev.hedgerow.graph.storage;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A consistent view of a branch, with open snapshots of the branch and of the ancestors that it
  * reads.
  */
 public final class BranchSnapshot implements AutoCloseable {
+    private static final int ATTEMPTS = 2;
+
     private final BranchRecord branch;
     private final BranchOverlay branchOverlay;
     private final List<Snapshot> snapshots;
@@ -25,18 +30,35 @@ public final class BranchSnapshot implements AutoCloseable {
     }
 
     public static BranchSnapshot open(GraphContext graphContext, ViewAddress address) {
-        var snapshots = new ArrayList<Snapshot>();
-        try {
-            Snapshot now = keep(snapshots, graphContext.store().snapshot());
-            ResolvedView resolvedView = ResolvedView.resolve(now, graphContext, address);
-            Snapshot top =
-                    resolvedView.at().equals(now.stamp())
-                            ? now
-                            : keep(snapshots, graphContext.snapshot(resolvedView.at()));
-            return open(graphContext, resolvedView.branch(), top, snapshots);
-        } catch (RuntimeException e) {
-            snapshots.forEach(Snapshot::close);
-            throw e;
+        return open(graphContext, now -> ResolvedView.forReading(now, graphContext, address));
+    }
+
+    /**
+     * Opens a resolved view. If its timestamp expires meanwhile, the view is resolved again,
+     * because another protection can keep the same state.
+     *
+     * @param resolver receives a reader of the newest state
+     */
+    public static BranchSnapshot open(
+            GraphContext graphContext, Function<Reader, ResolvedView> resolver) {
+        for (int attempt = 1; ; attempt++) {
+            var snapshots = new ArrayList<Snapshot>();
+            try {
+                Snapshot now = keep(snapshots, graphContext.store().snapshot());
+                ResolvedView view = resolver.apply(now);
+                Snapshot top =
+                        view.at().equals(now.stamp())
+                                ? now
+                                : keep(snapshots, graphContext.snapshot(view.at()));
+                return open(graphContext, view.branch(), top, snapshots);
+            } catch (RuntimeException e) {
+                snapshots.forEach(Snapshot::close);
+                if (attempt == ATTEMPTS
+                        || !(e instanceof HedgerowException failed
+                                && failed.failure() == Failure.HISTORY_GONE)) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -32,26 +33,43 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
      */
     public static ResolvedView resolve(Reader now, GraphContext context, ViewAddress address) {
         return exact(now, context.id(), address, context.environment().clock())
-                .readable(now, context.id());
+                .readable(now, context);
     }
 
     /**
-     * The same state at a later timestamp, if this one is older than the retention. A commit that
-     * was the newest one of its branch at the horizon is still readable.
+     * Resolves an address for reading. A commit is read as late as possible, because index
+     * backfills add entries after it without a commit of their own.
      */
-    private ResolvedView readable(Reader now, GraphId graph) {
-        if (at.equals(now.stamp())) {
-            return this;
-        }
-        CommitTimestamp horizon = GraphKeys.scope(now, graph).horizon();
-        boolean beforeFork =
+    public static ResolvedView forReading(Reader now, GraphContext context, ViewAddress address) {
+        ResolvedView exact = exact(now, context.id(), address, context.environment().clock());
+        return address instanceof ViewAddress.AtCommit
+                ? exact.newest(now, context)
+                : exact.readable(now, context);
+    }
+
+    /** This view, or the same state at a later timestamp if this one is before the horizon. */
+    public ResolvedView readable(Reader now, GraphContext context) {
+        return at.equals(now.stamp()) || !GraphKeys.scope(now, context.id()).horizon().isAfter(at)
+                ? this
+                : newest(now, context);
+    }
+
+    /**
+     * The same state at the newest timestamp that the store keeps; this view if it keeps none. A
+     * state lasts until the next commit of its branch, so a tag, fork point, merge base or release
+     * keeps its commit readable by protecting any timestamp of that interval (decision 0147).
+     */
+    private ResolvedView newest(Reader now, GraphContext context) {
+        Segment lineage = context.lineage(branch, now.stamp());
+        boolean isInherited =
                 branch.fork().filter(fork -> fork.base().upTo().isAfter(at)).isPresent();
-        if (!horizon.isAfter(at) || beforeFork) {
-            return this;
-        }
-        var keys = new BranchKeys(graph, branch.number());
-        CommitTimestamp until = unchangedUntil(now, keys, at);
-        return horizon.isAfter(until) ? this : new ResolvedView(branch, until);
+        long owner = isInherited ? lineage.asOf(at).branch() : branch.number();
+        CommitTimestamp until =
+                unchangedUntil(now, new BranchKeys(context.id(), owner), at)
+                        .min(lineage.upTo(owner));
+        return new ResolvedView(
+                branch,
+                GraphKeys.scope(now, context.id()).newestReadable(now, at, until).orElse(at));
     }
 
     /** The last timestamp at which the branch has the state that it has at the given one. */

@@ -303,7 +303,7 @@ paths:
       description: "Lists the commits of a branch, newest first."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch, tag, commit or time, at which the log ends. Default: `main`.", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -373,7 +373,7 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: type, in: path, required: true, schema: {type: string}}
         - {name: key, in: path, required: true, description: "The key as text, as for the node itself", schema: {type: string}}
-        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch, tag, commit or time, at which the history ends. Default: `main`.", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:

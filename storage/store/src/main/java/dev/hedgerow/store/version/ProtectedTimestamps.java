@@ -92,6 +92,27 @@ public final class ProtectedTimestamps {
         return false;
     }
 
+    /** The newest timestamp between two, both inclusive, at which a protection covers the keys. */
+    public static Optional<CommitTimestamp> newest(
+            Reader reader, KeyRange keys, CommitTimestamp from, CommitTimestamp to) {
+        var rest =
+                new KeyRange(
+                        KeyRange.below(PROTECTIONS, MOMENTS.with(from)).from(),
+                        KeyRange.below(PROTECTIONS, MOMENTS.with(to)).to());
+        while (true) {
+            List<Reader.Entry> page = reader.scan(rest, Reader.PAGE, Reader.Direction.DESCENDING);
+            Optional<RangeAt> found =
+                    page.stream()
+                            .map(ProtectedTimestamps::decode)
+                            .filter(each -> each.keys().contains(keys))
+                            .findFirst();
+            if (found.isPresent() || page.size() < Reader.PAGE) {
+                return found.map(RangeAt::at);
+            }
+            rest = rest.before(page.getLast().key());
+        }
+    }
+
     /** The protections with names in the range. */
     public static Map<Key, CommitTimestamp> withNames(Reader reader, KeyRange names) {
         var found = new TreeMap<Key, CommitTimestamp>();
