@@ -157,4 +157,33 @@ final class Births {
     private boolean follows(String birth, String other) {
         return Objects.requireNonNull(earlier.get(birth)).contains(other);
     }
+
+    /**
+     * An entity that one side has deleted and the other has created again needs a conflict: its
+     * own, or for an incoming relationship that of an end.
+     *
+     * @param base facts by the ids of an entity; those of the base have the property {@code
+     *     inherited}
+     */
+    static void checkDeletions(
+            Map<String, Object> base,
+            Map<String, Object> ours,
+            Map<String, Object> theirs,
+            List<MergeConflict> conflicts,
+            long seed) {
+        for (String ids : base.keySet()) {
+            boolean isOurs = ours.containsKey(ids);
+            String mark = ids + ".inherited";
+            if (base.containsKey(mark)
+                    && isOurs != theirs.containsKey(ids)
+                    && !(isOurs ? ours : theirs).containsKey(mark)) {
+                // a relationship has the ids of its source, itself and its target
+                String own = ids.substring(ids.length() / 2 - 18, ids.length() / 2 + 18);
+                assertThat(conflicts)
+                        .as("seed %d: the deletion of %s", seed, ids)
+                        .map(each -> each.row().orElseThrow().id().toString())
+                        .anyMatch(id -> isOurs ? id.equals(own) : ids.contains(id));
+            }
+        }
+    }
 }

@@ -440,12 +440,7 @@ class OpenMergeTest {
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',
-            value = {
-                "`` | " + NEW_SEAT,
-                "MATCH (s:Seat) DELETE s | " + NEW_SEAT,
-                NEW_SEAT + " | MATCH (s:Seat) DELETE s",
-                NEW_SEAT + " | " + NEW_SEAT
-            })
+            value = {"`` | " + NEW_SEAT, NEW_SEAT + " | " + NEW_SEAT})
     void entityThatIsCreatedAgainIsNewForAMerge(String ours, String theirs) {
         var open = forked("", SEAT + "; MATCH (s:Seat) SET s.meal = 'vegan'", ours, theirs);
 
@@ -459,7 +454,7 @@ class OpenMergeTest {
             value = {
                 "SET s.card = 1 | SET s.who = 2                          | true  | [[[card, no]]]",
                 "SET s.card = 1 | SET s.who = 2; MATCH (s) SET s.tea = 3 | true  | [[[card, no]]]",
-                "SET s.card = 1 | SET s.card = 1; MATCH (s) DELETE s     | false | [[[card, no]]]",
+                "SET s.card = 1 | SET s.card = 1; MATCH (s) DELETE s     | true  | [[[card, no]]]",
                 "SET s.who = 2  | SET s.who = 2; MATCH (s) SET s.tea = 3 | false | [[[no, tea, who]]]"
             })
     void cherryPickJoinsOnlyEqualEntities(
@@ -702,6 +697,7 @@ class OpenMergeTest {
             Map<String, Object> theirs = facts(open, "dev");
             // a side has created an entity of the base again; the next test has a model of that
             if (Stream.of(expected, theirs).anyMatch(side -> hasReplaced(base, side))) {
+                Births.checkDeletions(base, expected, theirs, conflicts(open), seed);
                 continue;
             }
             assertThat(

@@ -348,6 +348,25 @@ final class SessionTest {
     }
 
     @Test
+    void entityThatUnifyHasMovedIsNotTakenForADeletedOne() {
+        String sale = "MERGE (s:Seat {no: 1}) MERGE (p:Plane {no: 1}) MERGE (s)-[:IN]->(p)";
+        for (String entity : List.of("(e:Seat)", "()-[e:IN]->()")) {
+            Session main = db.createGraph("plane" + entity.length());
+            main.run(sale);
+            Session trial = main.createBranch("trial");
+            trial.run("MATCH %s SET e.meal = 'vegan'".formatted(entity));
+            main.run("MATCH %s DETACH DELETE e".formatted(entity));
+            main.run(sale);
+            assertThat(main.merge("trial")).isInstanceOf(MergeOutcome.Conflicts.class);
+
+            trial.unify("main");
+
+            assertThat(main.merge("trial")).isInstanceOf(MergeOutcome.Merged.class);
+            assertThat(main.run("MATCH %s RETURN e".formatted(entity)).rows()).hasSize(2);
+        }
+    }
+
+    @Test
     void typedGraphTakesBytesAndSearchesByAVector() {
         Session notes =
                 db.createGraph(

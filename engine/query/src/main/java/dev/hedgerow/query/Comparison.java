@@ -3,7 +3,6 @@ package dev.hedgerow.query;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.compare.CountedRows;
 import dev.hedgerow.query.compare.ResultComparison;
@@ -34,14 +33,13 @@ public record Comparison(
      * @param request that of the previewed merge
      */
     public record Versions(
-            GraphVersion from, GraphVersion to, Optional<MergePreview> merge, Optional<MergeRequest> request) {
+            GraphVersion from,
+            GraphVersion to,
+            Optional<MergePreview> merge,
+            Optional<MergeRequest> request) {
         /** The first version twice, so that nothing changes. */
         Versions unchanged() {
-            return new Versions(
-                    from,
-                    from,
-                    Optional.empty(),
-                    Optional.empty());
+            return new Versions(from, from, Optional.empty(), Optional.empty());
         }
 
         /** The older of the two erasure epochs. */

@@ -292,7 +292,8 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 () ->
                                         graph()
                                                 .history(
-                                                        own, version.schema(),
+                                                        own,
+                                                        version.schema(),
                                                         key.get(),
                                                         before(last.map(Revision::commit)),
                                                         REVISIONS)
@@ -313,7 +314,9 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                     account,
                                     () ->
                                             graph().history(
-                                                            own, version.schema(), node,
+                                                            own,
+                                                            version.schema(),
+                                                            node,
                                                             before(Optional.empty()),
                                                             1))
                             .isEmpty()) {
@@ -355,7 +358,7 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
 
     @Override
     public Rows<Commit> log(ResourceAccount account) {
-        
+
         return Rows.paged(last ->
                 read(
                         account,

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Pinned releases. Without a release, readers of a branch see its newest commit.
@@ -82,9 +81,7 @@ public final class Releases {
     /** Resolves the head of a branch to its release, if it has one. */
     private ViewAddress resolve(Graph graph, ViewAddress at) {
         return at instanceof ViewAddress.Head(String branch)
-                ? find(graph, branch)
-                        .map(release -> release.version().view())
-                        .orElse(at)
+                ? find(graph, branch).map(release -> release.version().view()).orElse(at)
                 : at;
     }
 
@@ -162,9 +159,7 @@ public final class Releases {
         }
 
         private static void add(List<Object> fields, Release.Version version) {
-            fields.addAll(
-                    List.of(
-                            version.reason(), version.commit()));
+            fields.addAll(List.of(version.reason(), version.commit()));
         }
     }
 

@@ -9,10 +9,9 @@
  *
  * <p>{@code QueryKeys} builds the keys of subspace 19: {@code ("release", graph, branch)} → {@code
  * (format, creation of the branch, actor, since, version, previous version if any)}, where a
- * version is {@code reason, commit}; {@code ("lock", graph)} → {@code (format,
- * fence)} while the materialization lock is free, else {@code (format, fence, holder, token, since,
- * until)}. Times are milliseconds since 1970. {@code ("kept", graph, branch, which)} only names a
- * protection.
+ * version is {@code reason, commit}; {@code ("lock", graph)} → {@code (format, fence)} while the
+ * materialization lock is free, else {@code (format, fence, holder, token, since, until)}. Times
+ * are milliseconds since 1970. {@code ("kept", graph, branch, which)} only names a protection.
  */
 @NullMarked
 package dev.hedgerow.query;

@@ -42,8 +42,7 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
      *
      * @param account whose CPU slots and working memory it uses
      */
-    public record Subject(
-            String graph, String commit, Manifest.Format format, String account) {}
+    public record Subject(String graph, String commit, Manifest.Format format, String account) {}
 
     /** The stored request. */
     public record Request(Subject subject, String to) {}
@@ -122,7 +121,8 @@ final class ExportGraph implements OperationType<ExportGraph.Request> {
         Graph graph = core.graphs().open(new GraphId(subject.graph()));
         try (GraphView view =
                 graph.view(
-                        new ViewAddress.AtCommit(CommitTimestamp.parse(subject.commit()).orElseThrow()))) {
+                        new ViewAddress.AtCommit(
+                                CommitTimestamp.parse(subject.commit()).orElseThrow()))) {
             Schema schema = view.schema();
             long total =
                     Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())

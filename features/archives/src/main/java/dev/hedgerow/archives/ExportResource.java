@@ -111,11 +111,7 @@ record ExportResource(Core core, ExportGraph operation) {
     private static ExportGraph.Subject subject(
             Principal principal, Graph graph, ViewAddress.AtCommit at, Manifest.Format format) {
         return new ExportGraph.Subject(
-                graph.id().value(),
-                
-                at.commit().toString(),
-                format,
-                principal.account());
+                graph.id().value(), at.commit().toString(), format, principal.account());
     }
 
     /** Passes the output of a writer to a response, split at line ends. */

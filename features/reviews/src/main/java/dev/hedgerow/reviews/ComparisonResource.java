@@ -148,8 +148,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
     /**
      * The queries are those of the target branch, so that a branch cannot weaken its own checks.
      */
-    private static List<SavedQuery> selected(
-            Graph graph, Versions versions, Compare request) {
+    private static List<SavedQuery> selected(Graph graph, Versions versions, Compare request) {
         if (request.cypher().isPresent()) {
             return List.of(unsaved(request.cypher().get(), request.parameters().orElse(Map.of())));
         }

@@ -91,8 +91,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                         .revertAtHead(
                                 (target, branch) -> {
                                     try (GraphView proposed =
-                                            graph.view(
-                                                    new ViewAddress.AtCommit(review.commit()))) {
+                                            graph.view(new ViewAddress.AtCommit(review.commit()))) {
                                         return keepingLaterChanges(
                                                 changed, target, proposed, branch);
                                     }
@@ -123,8 +122,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
 
     /** The rejected rows as text, the nodes first. */
     private LeftOut record(Graph graph, StoredReview review, Set<EntityKey> changed, End end) {
-        try (GraphView source =
-                        graph.view(new ViewAddress.AtCommit(review.commit()));
+        try (GraphView source = graph.view(new ViewAddress.AtCommit(review.commit()));
                 GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
             List<EntityKey> shown =
                     changed.stream()

@@ -239,8 +239,6 @@ final class ReviewEffects {
                                 "The branch got a commit while the merge was computed: try again"));
     }
 
-
-
     /** Runs the checks on the newest commits, which can be later than the given heads. */
     private Checked check(Principal principal, Graph graph, MergeRequest merge, Checked heads) {
         List<SavedQuery> all = GraphQueries.all(graph, heads.into());

@@ -144,8 +144,7 @@ record RowReverts(
      */
     private void moveReviewAndFailIfChangedAgain(
             Set<EntityKey> keys, GraphView target, GraphView branch) {
-        try (GraphView proposed =
-                graph.view(new ViewAddress.AtCommit(review.commit()))) {
+        try (GraphView proposed = graph.view(new ViewAddress.AtCommit(review.commit()))) {
             if (keys.stream().noneMatch(key -> isChangedAgain(key, proposed, target, branch))) {
                 return;
             }

@@ -495,9 +495,7 @@ final class ImportResource {
             var head = core.rows().pin(principal, graph, new ViewAddress.Head(branch), false);
             core.rows().export(principal, graph, head, writer);
             try (var view =
-                    core.authorizer()
-                            .graph(principal, Privilege.READ, ACTION, graph)
-                            .view(head)) {
+                    core.authorizer().graph(principal, Privilege.READ, ACTION, graph).view(head)) {
                 return view.schema();
             }
         } catch (IOException e) {

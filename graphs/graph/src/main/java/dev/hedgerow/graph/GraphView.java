@@ -320,8 +320,7 @@ public final class GraphView implements AutoCloseable {
      *
      * @param values unparsed values as in a loaded row, by property name; null finds nodes without
      *     a value
-     * @throws HedgerowException INVALID_REQUEST for a property or value that
-     *     the type cannot have
+     * @throws HedgerowException INVALID_REQUEST for a property or value that the type cannot have
      */
     public List<Node> find(
             NodeType type,

@@ -38,7 +38,10 @@ public record MergeConflict(
     public enum Kind {
         /** Both branches gave a property different values. */
         PROPERTY,
-        /** One branch deleted the entity, and the other changed it or added an edge to it. */
+        /**
+         * One branch deleted the entity, and the other changed it, created it again or added an
+         * edge to it.
+         */
         DELETED_AND_CHANGED,
         /**
          * One branch wrote to a type or property that the other dropped, converted back, or gave a

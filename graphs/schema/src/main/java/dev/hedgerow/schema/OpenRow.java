@@ -249,6 +249,17 @@ public record OpenRow(
         return "";
     }
 
+    /**
+     * The id to which {@code unify} moves an entity whose id collides. Forks of a branch compute
+     * the same one, so they keep sharing the entity, and a merge can tell the move from a deletion.
+     *
+     * @param ends the new ones of a relationship that moves with a node; otherwise empty
+     */
+    public static UUID separatedId(UUID id, List<String> identity, List<UUID> ends) {
+        String name = id + incarnation(identity) + ends;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** An incarnation of 62 random bits. */
     public static String newIncarnation(Ids ids) {
         return INCARNATION

@@ -25,7 +25,6 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -225,15 +224,8 @@ final class Unification {
         return !isUnique;
     }
 
-    /**
-     * The new id of an entity. Forks of a branch compute the same one, so they keep sharing the
-     * entity.
-     *
-     * @param ends the new ones of a relationship that moves with a node
-     */
     private static UUID separated(OpenRow row, List<UUID> ends) {
-        String name = row.id() + OpenRow.incarnation(row.identity()) + ends;
-        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+        return OpenRow.separatedId(row.id(), row.identity(), ends);
     }
 
     private void move(Node node, UUID target, List<String> identity) {

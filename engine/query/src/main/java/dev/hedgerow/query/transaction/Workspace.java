@@ -205,8 +205,7 @@ public final class Workspace implements AutoCloseable {
         if (!isSameSchema && !writes.hasSameLayout(own.schema(), head.schema())) {
             throw conflict("the schema of what it writes");
         }
-        try (GraphView view =
-                graph.view(new ViewAddress.AtCommit(head.commit()))) {
+        try (GraphView view = graph.view(new ViewAddress.AtCommit(head.commit()))) {
             Optional<EntityKey> changed =
                     view.findChangedSince(own.commit(), key -> writes.conflictsWith(key, view));
             if (changed.isPresent()) {

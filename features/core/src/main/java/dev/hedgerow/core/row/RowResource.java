@@ -27,7 +27,6 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowChange;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
-import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Difference;
@@ -243,10 +242,7 @@ public final class RowResource {
         boolean hasParts =
                 key.contains(",")
                         && !key.startsWith("[")
-                        && schema
-                                .node(type)
-                                .filter(found -> found.key().size() > 1)
-                                .isPresent();
+                        && schema.node(type).filter(found -> found.key().size() > 1).isPresent();
         return new EntityKey.NodeKey(
                 type, hasParts ? List.of((Object[]) key.split(",", -1)) : List.of(key));
     }
@@ -308,8 +304,7 @@ public final class RowResource {
                         .flatMap(each ->
                                 Stream.concat(each.before().stream(), each.after().stream()))
                         .anyMatch(each -> isOf(node.type(), each));
-        if (before.isEmpty()
-                && (changes.isEmpty() || (!isKnown && schema.isOpen()))) {
+        if (before.isEmpty() && (changes.isEmpty() || (!isKnown && schema.isOpen()))) {
             throw HedgerowException.of(
                     Failure.ENTITY_NOT_FOUND,
                     "There is no node %s in %s@%s, and there was none; %s"
@@ -339,7 +334,8 @@ public final class RowResource {
      *
      * @param released whether a branch stands for its release; otherwise for its head
      */
-    public ViewAddress.AtCommit pin(Principal principal, String graph, ViewAddress at, boolean released) {
+    public ViewAddress.AtCommit pin(
+            Principal principal, String graph, ViewAddress at, boolean released) {
         Graph open = authorizer.graph(principal, Privilege.READ, READ_ROWS, graph);
         try (GraphView view = released ? released(open, at) : open.view(at)) {
             return view.address();
@@ -347,7 +343,8 @@ public final class RowResource {
     }
 
     /** Writes every row of a commit. */
-    public void export(Principal principal, String graph, ViewAddress.AtCommit at, RowWriter writer) {
+    public void export(
+            Principal principal, String graph, ViewAddress.AtCommit at, RowWriter writer) {
         Graph open = authorizer.graph(principal, Privilege.READ, EXPORT_ROWS, graph);
         try (GraphView view = open.view(at)) {
             var _ = view.export(writer);

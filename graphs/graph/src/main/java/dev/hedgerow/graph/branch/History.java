@@ -65,7 +65,8 @@ public final class History {
     }
 
     /** The commits in a view before the given one, newest first. */
-    public static List<Commit> log(BranchSnapshot open, Optional<CommitTimestamp> before, int limit) {
+    public static List<Commit> log(
+            BranchSnapshot open, Optional<CommitTimestamp> before, int limit) {
         return entries(open, before, limit).stream().map(Logged::commit).toList();
     }
 

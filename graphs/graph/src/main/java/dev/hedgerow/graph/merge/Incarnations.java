@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Tuple;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -18,7 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ final class Incarnations {
     private static final int JOINS_MAX = 10_000;
 
     private final List<BranchOverlay> sides;
+    private final Function<Ref, @Nullable Map<Integer, Object>> baseRows;
     private final RowMapper rows;
     private final Optional<Predicate<Ref>> inherited;
     private final Ref ref;
@@ -44,12 +48,14 @@ final class Incarnations {
      *     common history
      */
     Incarnations(
+            Function<Ref, @Nullable Map<Integer, Object>> baseRows,
             BranchOverlay ours,
             BranchOverlay theirs,
             RowMapper rows,
             Optional<Predicate<Ref>> inherited,
             Ref ref) {
         this.sides = List.of(ours, theirs);
+        this.baseRows = baseRows;
         this.rows = rows;
         this.inherited = inherited;
         this.ref = ref;
@@ -57,7 +63,8 @@ final class Incarnations {
 
     /**
      * The versions as a merge compares them. Those of one entity have one incarnation, and a base
-     * that both sides have deleted is absent.
+     * that both sides have deleted is absent, unless only one of them has created the id again: the
+     * deletion of the other must then conflict with the new entity (decision 0148).
      */
     RowVersions aligned(
             @Nullable Map<Integer, Object> base,
@@ -97,7 +104,14 @@ final class Incarnations {
         Map<Integer, Object> common =
                 hasOurs ? as(ours, base) : hasTheirs ? as(theirs, base) : null;
         if (ours == null || theirs == null) {
-            return new RowVersions(ref, common, ours, theirs);
+            boolean isRecreated =
+                    base != null
+                            && common == null
+                            && (ours != null || theirs != null)
+                            && !isSeparated(
+                                    ours == null ? sides.getFirst() : sides.getLast(), base);
+            return new RowVersions(
+                    ref, isRecreated ? base : common, ours, theirs, false, List.of(), isRecreated);
         }
         boolean areOne =
                 (common == null || isUnsettled(base)) ? areOne(theirs, ours) : hasOurs && hasTheirs;
@@ -107,8 +121,36 @@ final class Incarnations {
                         ? joins(ours, theirs)
                         : List.of();
         return (areOne || (common == null && canJoin(ours, theirs)))
-                ? new RowVersions(ref, common, ours, as(ours, theirs), false, joins)
-                : new RowVersions(ref, common, ours, theirs, true, joins);
+                ? new RowVersions(ref, common, ours, as(ours, theirs), false, joins, false)
+                : new RowVersions(ref, common, ours, theirs, true, joins, false);
+    }
+
+    /** Whether a side lacks the row only because {@code unify} has moved it, or one of its ends. */
+    private boolean isSeparated(BranchOverlay side, Map<Integer, Object> base) {
+        if (!(ref instanceof Ref.EdgeRef edge)) {
+            return isSeparated(side, ref, base);
+        }
+        Tuple key = Tuple.of(edge.key().get(0), separatedId(base));
+        return MergeSides.has(side, new Ref.EdgeRef(edge.type(), edge.from(), edge.to(), key))
+                || Stream.of(
+                                rows.endOf(edge.type(), edge.from(), true),
+                                rows.endOf(edge.type(), edge.to(), false))
+                        .anyMatch(end -> isSeparated(side, end, baseRows.apply(end)));
+    }
+
+    private static boolean isSeparated(
+            BranchOverlay side, Ref node, @Nullable Map<Integer, Object> base) {
+        return base != null
+                && isDerived(base)
+                && !isUnsettled(base)
+                && MergeSides.has(side, new Ref.NodeRef(node.type(), Tuple.of(separatedId(base))));
+    }
+
+    private static UUID separatedId(Map<Integer, Object> row) {
+        return OpenRow.separatedId(
+                (UUID) Objects.requireNonNull(row.get(OpenRow.ID)),
+                OpenRow.names(row.get(OpenRow.IDENTITY)),
+                List.of());
     }
 
     /**

@@ -67,7 +67,8 @@ record MergeSides(
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> our,
             @Nullable Map<Integer, Object> their) {
-        return new Incarnations(ours, theirs, rows(), inherited, ref)
+        return new Incarnations(
+                        row -> base(row, rows().schema()), ours, theirs, rows(), inherited, ref)
                 .aligned(recomputed(ref, rows().schema(), before), our, their);
     }
 

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param areTwo whether ours and theirs are two entities with one id; see {@link Incarnations}
  * @param joins the ids of the rows that record that ours and theirs have become one entity
+ * @param isRecreated whether one side has deleted the entity of the base, and the other has deleted
+ *     it and created another one with its id
  */
 record RowVersions(
         Ref ref,
@@ -19,7 +21,8 @@ record RowVersions(
         @Nullable Map<Integer, Object> ours,
         @Nullable Map<Integer, Object> theirs,
         boolean areTwo,
-        List<UUID> joins) {
+        List<UUID> joins,
+        boolean isRecreated) {
     /** Stands for all properties of a row; no property has this number. */
     static final int WHOLE_ROW = 0;
 
@@ -28,7 +31,7 @@ record RowVersions(
             @Nullable Map<Integer, Object> base,
             @Nullable Map<Integer, Object> ours,
             @Nullable Map<Integer, Object> theirs) {
-        this(ref, base, ours, theirs, false, List.of());
+        this(ref, base, ours, theirs, false, List.of(), false);
     }
 
     long bytes() {

@@ -130,7 +130,9 @@ final class ThreeWayMerge {
         }
         if (isRevert
                 ? row.ours() == null
-                : row.base() != null && (row.ours() == null || row.theirs() == null)) {
+                : row.base() != null
+                        && (row.ours() == null || row.theirs() == null)
+                        && !row.isRecreated()) {
             recordReturn(row, merged);
         }
         return merged == null ? null : checked(row.ref(), merged);
@@ -145,9 +147,11 @@ final class ThreeWayMerge {
         var base = row.base();
         var ours = row.ours();
         var theirs = row.theirs();
+        // such a deletion adds nothing to recreated ends, and its own conflict names the row
+        boolean deletesRecreated = row.isRecreated() && theirs == null;
         if (Objects.equals(theirs, base)
                 || (ours == null && theirs == null)
-                || !collisions.accept(row)) {
+                || !(deletesRecreated || collisions.accept(row))) {
             return ours;
         }
         if (row.areTwo() && base != null && row.joins().isEmpty()) {
@@ -157,10 +161,12 @@ final class ThreeWayMerge {
             return theirs;
         }
         if (ours == null || theirs == null) {
+            String change = row.isRecreated() ? "deleted and created again" : "changed";
             String problem =
-                    ours == null
-                            ? "it was deleted here and changed there"
-                            : "it was changed here and deleted there";
+                    (ours == null
+                                    ? "it was deleted here and %s there"
+                                    : "it was %s here and deleted there")
+                            .formatted(change);
             return switch (wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem)) {
                 case Resolution.Theirs _ -> theirs;
                 case Resolution.Base _ -> base;
@@ -474,7 +480,9 @@ final class ThreeWayMerge {
             }
             case Resolution.Ours _, Resolution.Theirs _ -> choice;
             case Resolution.Base _ -> {
-                if (kind == MergeConflict.Kind.ID_COLLISION || !hasWholeBase(row)) {
+                if (kind == MergeConflict.Kind.ID_COLLISION
+                        || row.isRecreated()
+                        || !hasWholeBase(row)) {
                     violations.add(id, "the branches have no common row", "choose ours or theirs");
                     yield null;
                 }

@@ -17,12 +17,12 @@
  * </pre>
  *
  * <p>For each property, the side that differs from the base wins ({@link ThreeWayMerge}). Two
- * different changes are a <i>conflict</i>, and so is a deletion against a change of the row, or
- * against a new edge at the node. A <i>resolution</i> in the request settles a conflict; without
- * one, the target's merge policy can settle that of a property. A <i>violation</i> is a broken
- * constraint in the result, or a resolution that cannot apply. An open conflict or a violation ends
- * the merge without a write. No merge is ever in progress between requests: the caller repeats it
- * with resolutions.
+ * different changes are a <i>conflict</i>, and so is a deletion against a change or a new
+ * incarnation of the row, or against a new edge at the node. A <i>resolution</i> in the request
+ * settles a conflict; without one, the target's merge policy can settle that of a property. A
+ * <i>violation</i> is a broken constraint in the result, or a resolution that cannot apply. An open
+ * conflict or a violation ends the merge without a write. No merge is ever in progress between
+ * requests: the caller repeats it with resolutions.
  *
  * <p>A {@link VersionVector} says which commits a state contains. A merge of a branch raises that
  * of the target, so the next one has a later base. A cherry-pick or revert does not. In open

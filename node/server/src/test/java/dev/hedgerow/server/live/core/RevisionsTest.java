@@ -73,7 +73,10 @@ final class RevisionsTest {
     /** Adds a node with a relationship, because a diff reads the captions of its ends. */
     private String write(String branch, String tea) {
         var _ = column(branch, "CREATE (t:Tea {name: '%s'})-[:LIKE]->(t)".formatted(tea));
-        return ok(server.get(graph + "/commits?on=" + branch)).json().at("/commits/0/commit").asString();
+        return ok(server.get(graph + "/commits?on=" + branch))
+                .json()
+                .at("/commits/0/commit")
+                .asString();
     }
 
     private void fork(String branch, String from) {
@@ -115,7 +118,11 @@ final class RevisionsTest {
                                 "CALL hedgerow.diff('main', '%s') YIELD before WHERE before.name IS NOT NULL RETURN before.name"
                                         .formatted(at)))
                 .contains("Assam");
-        assertThat(ok(server.get(graph + "/commits?on=" + at)).json().at("/commits/0/commit").asString())
+        assertThat(
+                        ok(server.get(graph + "/commits?on=" + at))
+                                .json()
+                                .at("/commits/0/commit")
+                                .asString())
                 .isEqualTo(commit);
         assertThat(column(at, "CALL hedgerow.log() YIELD commit RETURN commit")).startsWith(commit);
         assertThat(column(at, "MATCH (t) CALL hedgerow.history(t) YIELD commit RETURN commit"))
@@ -213,7 +220,8 @@ final class RevisionsTest {
         fork("feature", "staging");
         var _ = write("feature", "Sencha");
         var request = Map.of("from", "feature", "into", "staging");
-        String review = graph + "/reviews/" + ok(server.post(graph + "/reviews", request)).text("id");
+        String review =
+                graph + "/reviews/" + ok(server.post(graph + "/reviews", request)).text("id");
         ok(server.post(review + "/merge", Map.of()));
         fork("keeper", "staging");
         delete("staging");

@@ -368,6 +368,25 @@ final class ReviewGroupsTest {
     }
 
     @Test
+    void undoOfACreationConflictsWithAReindex() {
+        String grant = "MERGE (a:A {k: 'a'}) MERGE (a)-[:R {k: 'r'}]->(a)";
+        create(true);
+        run("main", "MERGE (:A {k: 'a'})");
+        post("/branches", Map.of("name", "dev"));
+        run("dev", grant);
+        String review = "/reviews/" + post("/reviews", Map.of("from", "dev")).get("id").asString();
+        post(review + "/merge", Map.of());
+        run("main", "MATCH (a) DETACH DELETE a");
+        run("main", grant);
+
+        String undo = "/reviews/" + post(review + "/undo", Map.of()).get("id").asString();
+
+        assertThat(get(undo).at("/effect/openConflicts").asInt()).isEqualTo(1);
+        assertThat(get(undo + "/conflicts").toString())
+                .contains("it was deleted and created again here and deleted there");
+    }
+
+    @Test
     void nodeWithOnlyAUuidHasItsOwnAsItsCaption() {
         String id = "438cebbb-2c6e-4c1f-9d55-0e1f2a3b4c5d";
         create(true);
