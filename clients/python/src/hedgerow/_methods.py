@@ -41,17 +41,14 @@ def counts_text(counts: Mapping[str, models.Counts]) -> str:
 
 
 def change_str(self: models.Change) -> str:
-    if self.view:
-        return plain(f"{self.op} {self.view.subject}")
-    row = f"{self.type} {self.key}" if self.type else f"{self.edge} {self.source} → {self.target}"
-    return plain(f"{self.op} {row}")
+    return plain(f"{self.op} {self.view.subject}")
 
 
 def change_cells(self: models.Change) -> tuple[str, str, str]:
     return (
         self.op,
         Verbatim(str(self).removeprefix(f"{self.op} ")),
-        self.view.details if self.view else "",
+        self.view.details,
     )
 
 

@@ -64,12 +64,12 @@ class ChangeView:
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """A changed row: ``data`` has the new values and ``before`` the old ones. The feed has no
-    ``before``. In an open graph they have the properties, ``type`` is the first label, and ``key``
-    is the element id.
+    """A changed row: ``data`` has the new values and ``before`` the old ones. In an open graph they
+    have the properties, ``type`` is the first label, and ``key`` is the element id.
     """
 
     op: Literal["insert", "update", "delete"]
+    view: ChangeView
     type: str = ""
     edge: str = ""
     key: Any = None
@@ -79,8 +79,6 @@ class Change:
     before: dict[str, Any] | None = None
     #: Only for a node of an open graph
     entity: ChangedEntity | None = None
-    #: Not in the feed
-    view: ChangeView | None = None
 
     __str__ = _methods.change_str
     _cells = _methods.change_cells

@@ -271,7 +271,7 @@ export interface Cells {
     moves: Placement[];
 }
 
-/** A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id. */
+/** A changed row: `data` has the new values and `before` the old ones. In an open graph they have the properties, `type` is the first label, and `key` is the element id. */
 export interface Change {
     op: "insert" | "update" | "delete";
     type?: string;
@@ -283,8 +283,7 @@ export interface Change {
     data?: Record<string, Json>;
     /** Only for a node of an open graph */
     entity?: ChangedEntity;
-    /** Not in the feed */
-    view?: ChangeView;
+    view: ChangeView;
 }
 
 /** A request to change a branch. */
@@ -789,13 +788,20 @@ export interface DeletedTree {
     branches: number;
 }
 
-/** One commit of a feed, with its changed rows. */
+/** A commit in the change feed, or the part of it that fits on the page. To follow it, apply its schema, and then load the changes of all its parts together. */
 export interface Delta {
     commit: string;
     at: string;
     actor: string;
     message: string;
-    changes: Change[];
+    /** The text of the new schema, with `@rename_from` for what the commit renames. Only the first part of a commit that creates the graph or changes its schema has it. */
+    schema?: string;
+    /** True in the first part of a commit that changes values which neither its schema nor its changes express, as a conversion does. Export this or a later commit, and continue after that one. */
+    needsSnapshot: boolean;
+    /** Rows as a load reads them, with the `op` `insert`, `upsert` for a changed row with all its values, or `delete` */
+    changes: Row[];
+    /** False if the commit continues on the next page */
+    last: boolean;
 }
 
 /** The difference between two views. */
@@ -878,10 +884,19 @@ export interface Fact {
     earlier: string[];
 }
 
-/** A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page. */
+/** A page of the change feed. Take a new snapshot if `graphId` or `epoch` differs from the previous page. */
 export interface Feed {
     graph: string;
+    /** The id of the graph, which differs if another graph has taken its name */
+    graphId: string;
     branch: string;
+    /** Changes when an erasure removes data from earlier commits. The feed does not list what was erased. */
+    epoch: number;
+    /** The newest commit of the branch */
+    head: string;
+    /** The commit that readers see, if the branch has a pinned release */
+    release?: string;
+    /** Oldest first; empty if there is no commit after the position */
     commits: Delta[];
     /** The `after` of the next request */
     next: string;
@@ -2047,7 +2062,7 @@ export interface Query {
     parameters?: Record<string, Json>;
     /** A view, `main` when absent */
     at?: string;
-    /** The query fails with `behind` when its result cannot contain this commit */
+    /** The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it */
     minCommit?: string;
     timeoutMs?: number;
     maxRows?: number;
@@ -2484,7 +2499,7 @@ export interface RunGq {
     parameters?: Record<string, Json>;
     /** The view to read, or the branch to change. Default: `main`. */
     at?: string;
-    /** The query fails with `behind` when its result cannot contain this commit */
+    /** The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it */
     minCommit?: string;
     timeoutMs?: number;
     maxRows?: number;
@@ -2504,7 +2519,7 @@ export interface RunGraphQuery {
     at?: string;
     /** The view whose text of the query runs. Default: `at`. A token that is limited to queries always runs the text of `main`. */
     definedAt?: string;
-    /** The query fails with `behind` when its result cannot contain this commit */
+    /** The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it */
     minCommit?: string;
     timeoutMs?: number;
     maxRows?: number;

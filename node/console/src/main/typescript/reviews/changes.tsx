@@ -85,7 +85,7 @@ export function ChangeSection({
             </h2>
             <div className="changes">
                 {list?.(options) ??
-                    changes.map((each) => <ChangeRow key={each.view!.id} change={each} options={options} />)}
+                    changes.map((each) => <ChangeRow key={each.view.id} change={each} options={options} />)}
                 {all === 0 && <p className="empty">{empty}</p>}
             </div>
             {more}

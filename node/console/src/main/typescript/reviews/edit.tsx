@@ -74,7 +74,7 @@ export function EditableValue({ graph, branch, schema, change, property, onCommi
         const next = schema.open
             ? parsedLike(value ?? change.before?.[property], typed)
             : parsed(schema, change.edge ?? change.type ?? "", property, typed);
-        const message = `Review: ${property} of ${change.view!.subject}`;
+        const message = `Review: ${property} of ${change.view.subject}`;
         try {
             await request("POST", `${graphPath(graph)}/${schema.open ? "query" : "mutate"}`, {
                 key: newKey(),

@@ -57,7 +57,7 @@ function Group({ group, seen, options }: { group: ChangeGroup; seen: Seen; optio
                   ))
                 : rows.map((change, index) => (
                       <ChangeRow
-                          key={change.view!.id}
+                          key={change.view.id}
                           change={change}
                           options={options}
                           group={index === 0 && title ? { id, title } : undefined}
@@ -82,7 +82,7 @@ function PlainGroups({ groups, seen, options }: { groups: ChangeGroup[]; seen: S
                 <div className="change-row">
                     <Sign op={alike[0]!.op} />
                     <b className="change-head">
-                        <bdi>{`${alike[0]!.samples[0]!.view!.label} ${DONE[alike[0]!.op]}`}</bdi>
+                        <bdi>{`${alike[0]!.samples[0]!.view.label} ${DONE[alike[0]!.op]}`}</bdi>
                     </b>
                 </div>
                 <ChangeTable changes={alike.flatMap((group) => group.samples)} options={options} />
@@ -227,7 +227,7 @@ export function Groups({
     const [chosen, setChosen] = useState<Chosen | null>(null);
     const options = {
         ...given,
-        whole: async (change: Change) => (await request<Diff>("GET", changesPath(seen, change.view!.id))).changes[0]!,
+        whole: async (change: Change) => (await request<Diff>("GET", changesPath(seen, change.view.id))).changes[0]!,
         leaveOut: mayMerge
             ? (id: string, what: string) => setChosen({ id, what, entry: groups.find((each) => each.id === id)?.entry })
             : undefined,

@@ -157,7 +157,7 @@ export const isQuery = (change: Change): boolean => change.type === "_Query";
 
 /** The node of a row, or the ends of its relationship. */
 export function Subject({ change, options: { graph, from, schema, draw } }: { change: Change; options: RowOptions }) {
-    const [first, second] = change.view!.nodes as [Caption, Caption?];
+    const [first, second] = change.view.nodes as [Caption, Caption?];
     if (!second) {
         const at = change.op === "delete" ? "main" : from;
         return (
@@ -186,11 +186,11 @@ export function Subject({ change, options: { graph, from, schema, draw } }: { ch
 
 /** `G` draws a row, and `X` leaves it out, or the group with this id. */
 export const rowKeys =
-    (change: Change, { draw, leaveOut }: RowOptions, id = change.view!.id) =>
+    (change: Change, { draw, leaveOut }: RowOptions, id = change.view.id) =>
     (event: KeyboardEvent) => {
         const act = {
             g: draw && (() => draw(change)),
-            x: leaveOut && (() => leaveOut(id, change.view!.subject)),
+            x: leaveOut && (() => leaveOut(id, change.view.subject)),
         };
         const pressed = event.key === "g" || event.key === "x" ? act[event.key] : undefined;
         if (pressed && isSingleKey(event.nativeEvent)) {
@@ -213,7 +213,7 @@ export function ChangeRow({
     group?: { id: string; title: string } | undefined;
 }) {
     const { leaveOut } = options;
-    const { id, label, nodes, fields, subject } = change.view!;
+    const { id, label, nodes, fields, subject } = change.view;
     const [first, second] = [nodes[0]!, nodes[1]];
     const isUpdate = change.op === "update";
     const naming =

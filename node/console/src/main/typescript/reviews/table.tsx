@@ -11,7 +11,7 @@ const COLUMNS_MAX = 50;
 const CELL = 160;
 
 /** Rows with the same key share a table. */
-export const tableKey = (change: Change): string => `${change.op} ${change.view!.nodes.length} ${change.view!.label}`;
+export const tableKey = (change: Change): string => `${change.op} ${change.view.nodes.length} ${change.view.label}`;
 
 /** A property can have the name of a part of the row, such as `labels`. */
 const columnKey = ({ kind, name }: ChangedField): string => `${kind === "row" ? "row" : "property"} ${name}`;
@@ -21,7 +21,7 @@ const properties = ({ before, data }: Change) =>
     new Map(Object.entries(data ?? before ?? {}).map(([name, value]) => [`property ${escaped(name)}`, value]));
 
 function Row({ change, columns, options }: { change: Change; columns: string[]; options: RowOptions }) {
-    const { id, fields, subject } = change.view!;
+    const { id, fields, subject } = change.view;
     const changed = new Map(fields.map((field) => [columnKey(field), field]));
     const all = properties(change);
     return (
@@ -63,9 +63,9 @@ function Row({ change, columns, options }: { change: Change; columns: string[]; 
 /** @param changes with one `tableKey` */
 export function ChangeTable({ changes, options }: { changes: Change[]; options: RowOptions }) {
     const { op, view } = changes[0]!;
-    const fields = new Map(changes.flatMap((each) => each.view!.fields.map((field) => [columnKey(field), field])));
+    const fields = new Map(changes.flatMap((each) => each.view.fields.map((field) => [columnKey(field), field])));
     if (changes.length < ROWS_MIN || fields.size > COLUMNS_MAX || changes.some(isQuery)) {
-        return changes.map((each) => <ChangeRow key={each.view!.id} change={each} options={options} />);
+        return changes.map((each) => <ChangeRow key={each.view.id} change={each} options={options} />);
     }
     // the first column stands for the property that names every node
     const naming = [...fields.keys()].find((key) =>
@@ -105,7 +105,7 @@ export function ChangeTable({ changes, options }: { changes: Change[]; options: 
                 <tbody>
                     <Cut value={CELL}>
                         {changes.map((each) => (
-                            <Row key={each.view!.id} change={each} columns={columns} options={options} />
+                            <Row key={each.view.id} change={each} columns={columns} options={options} />
                         ))}
                     </Cut>
                 </tbody>

@@ -449,13 +449,17 @@ public final class GraphClient {
     }
 
     /**
-     * The commits of a branch after the given one. Waits at most {@code waitMs} for the first one.
+     * Reads a page of the change feed. A large commit continues over several pages.
+     *
+     * @param after a commit, or {@code next} of the previous page; empty for the first commit
+     * @param waitMs the maximum time to wait for a new commit, in milliseconds
      */
     public History.Feed feed(String branch, Optional<String> after, Optional<Long> waitMs) {
         int wait = Math.toIntExact(waitMs.orElse(0L));
         var page = PageRequest.of(Optional.empty(), after);
         return transport.call(
-                RowEndpoints.FEED, new FeedRequest(graph, Optional.of(branch), wait, page));
+                RowEndpoints.FEED,
+                new FeedRequest(graph, Optional.of(branch), wait, FeedRequest.ROWS_MAX, page));
     }
 
     /** Reads the graph into memory, so that the first query does not have to. */

@@ -64,7 +64,7 @@ public record GraphQuery(
      * @param definedAt the view whose text of the query runs. Default: {@code at}. A token that is
      *     limited to queries always runs the text of {@code main}.
      * @param minCommit the query fails with {@code behind} when its result cannot contain this
-     *     commit
+     *     commit, and with {@code commit_not_found} when the graph does not have it
      * @param message the message of the commit of a mutation
      * @param id names the run, so that it can be cancelled
      * @param waitForVectors whether it first waits, at most for its timeout, until the vectors of
@@ -111,7 +111,7 @@ public record GraphQuery(
      *     type.
      * @param at the view to read, or the branch to change. Default: {@code main}.
      * @param minCommit the query fails with {@code behind} when its result cannot contain this
-     *     commit
+     *     commit, and with {@code commit_not_found} when the graph does not have it
      * @param message the message of the commit of a mutation
      * @param id names the run, so that it can be cancelled
      * @param waitForVectors whether it first waits, at most for its timeout, until the vectors of

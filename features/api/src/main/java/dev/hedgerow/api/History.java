@@ -144,12 +144,11 @@ public final class History {
             implements Paged {}
 
     /**
-     * A changed row: {@code data} has the new values and {@code before} the old ones. The feed has
-     * no {@code before}. In an open graph they have the properties, {@code type} is the first
-     * label, and {@code key} is the element id.
+     * A changed row: {@code data} has the new values and {@code before} the old ones. In an open
+     * graph they have the properties, {@code type} is the first label, and {@code key} is the
+     * element id.
      *
      * @param entity only for a node of an open graph
-     * @param view not in the feed
      */
     public record Change(
             @Constraint(oneOf = {"insert", "update", "delete"}) String op,
@@ -161,10 +160,10 @@ public final class History {
             Optional<Map<String, @Nullable Object>> before,
             Optional<Map<String, @Nullable Object>> data,
             Optional<ChangedEntity> entity,
-            Optional<ChangeView> view) {
-        /** Needs the {@code view}. */
+            ChangeView view) {
+        /** The change as one line of text. */
         public String line() {
-            return view.orElseThrow().line(op);
+            return view.line(op);
         }
     }
 
@@ -278,12 +277,26 @@ public final class History {
             Optional<String> message) {}
 
     /**
-     * A page of commits after a given one with their changed rows, oldest first. {@code next} is
-     * the position of the next page.
+     * A page of the change feed. Take a new snapshot if {@code graphId} or {@code epoch} differs
+     * from the previous page.
      *
+     * @param graphId the id of the graph, which differs if another graph has taken its name
+     * @param epoch changes when an erasure removes data from earlier commits. The feed does not
+     *     list what was erased.
+     * @param head the newest commit of the branch
+     * @param release the commit that readers see, if the branch has a pinned release
+     * @param commits oldest first; empty if there is no commit after the position
      * @param next the {@code after} of the next request
      */
-    public record Feed(String graph, String branch, List<Delta> commits, String next) {}
+    public record Feed(
+            String graph,
+            String graphId,
+            String branch,
+            long epoch,
+            String head,
+            Optional<String> release,
+            List<Delta> commits,
+            String next) {}
 
     /**
      * A page of commits that changed one node, newest first, each with this change.
@@ -316,9 +329,29 @@ public final class History {
             List<NodeChange> merged,
             boolean mergedTruncated) {}
 
-    /** One commit of a feed, with its changed rows. */
+    /**
+     * A commit in the change feed, or the part of it that fits on the page. To follow it, apply its
+     * schema, and then load the changes of all its parts together.
+     *
+     * @param schema the text of the new schema, with {@code @rename_from} for what the commit
+     *     renames. Only the first part of a commit that creates the graph or changes its schema has
+     *     it.
+     * @param needsSnapshot true in the first part of a commit that changes values which neither its
+     *     schema nor its changes express, as a conversion does. Export this or a later commit, and
+     *     continue after that one.
+     * @param changes rows as a load reads them, with the {@code op} {@code insert}, {@code upsert}
+     *     for a changed row with all its values, or {@code delete}
+     * @param last false if the commit continues on the next page
+     */
     public record Delta(
-            String commit, Instant at, String actor, String message, List<Change> changes) {}
+            String commit,
+            Instant at,
+            String actor,
+            String message,
+            Optional<String> schema,
+            boolean needsSnapshot,
+            @Constraint(elements = Row.class) List<Map<String, @Nullable Object>> changes,
+            boolean last) {}
 
     /**
      * An event about a branch or a review. It only names what has changed; clients read it again.

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A Cypher query. One that changes the graph makes one commit.
  *
  * @param at a view, {@code main} when absent
- * @param minCommit the query fails with {@code behind} when its result cannot contain this commit
+ * @param minCommit the query fails with {@code behind} when its result cannot contain this commit,
+ *     and with {@code commit_not_found} when the graph does not have it
  * @param readOnly whether a query that changes the graph is refused
  * @param message the message of the commit, if the query changes the graph
  * @param merge a branch. The query sees the state of the branch {@code at} after a merge of this

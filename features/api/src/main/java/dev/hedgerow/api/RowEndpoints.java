@@ -147,8 +147,13 @@ public interface RowEndpoints {
     record DiffRequest(String graph, String from, Optional<String> to, Selection selection) {}
 
     /**
-     * Lists the commits of a branch after a commit, oldest first, with the changed rows. Commits
-     * are never split. {@code after} is a commit; without it, the feed starts at the first one.
+     * Lists the commits of a branch after a position, oldest first, with their schema changes and
+     * changed rows. {@code after} is a commit or the {@code next} of a page; without it, the feed
+     * starts at the first commit. A page ends after {@code limit} commits, {@code maxRows} rows or
+     * about 4 MiB, and a commit that does not fit continues on the next page.
+     *
+     * <p>A position that the branch does not contain fails with {@code commit_not_found}, and one
+     * whose next rows are no longer kept with {@code history_gone}. Take a new snapshot then.
      */
     Endpoint<FeedRequest, History.Feed> FEED =
             Endpoint.get("/v1/graphs/{graph}/feed", FeedRequest.class, History.Feed.class);
@@ -158,12 +163,16 @@ public interface RowEndpoints {
      *
      * @param on a branch. Default: {@code main}.
      * @param waitMs the maximum time to wait for a first commit
+     * @param maxRows the maximum number of changed rows on the page
      */
     record FeedRequest(
             String graph,
             Optional<String> on,
             @Constraint(min = 0, max = 30_000, byDefault = "0") int waitMs,
-            PageRequest page) {}
+            @Constraint(min = 1, max = FeedRequest.ROWS_MAX, byDefault = "10000") int maxRows,
+            PageRequest page) {
+        public static final int ROWS_MAX = 10_000;
+    }
 
     /**
      * Selects a page of changes. The counts of the response have all changes.

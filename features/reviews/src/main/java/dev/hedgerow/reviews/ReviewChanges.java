@@ -295,7 +295,7 @@ final class ReviewChanges {
 
     /** The heap of a row's presentation, which escapes can make much larger than its values. */
     private static long bytes(History.Change change) {
-        ChangeView view = change.view().orElseThrow();
+        ChangeView view = change.view();
         return 2L * view.details().length()
                 + view.fields().stream()
                         .flatMap(each ->
@@ -500,7 +500,7 @@ final class ReviewChanges {
 
     private static History.Change withoutVectors(History.Change change) {
         List<String> vectors =
-                change.view().orElseThrow().fields().stream()
+                change.view().fields().stream()
                         .filter(field -> field.kind().equals("vector"))
                         .map(ChangeView.Field::name)
                         .toList();

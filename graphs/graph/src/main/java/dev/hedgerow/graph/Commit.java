@@ -31,22 +31,6 @@ public record Commit(
     }
 
     /**
-     * A commit with all its changes.
-     *
-     * @param changes every changed node and edge once, nodes before edges
-     * @param complete false for a commit with more than {@link #LISTED_MAX} changes, or with rows
-     *     of more than a fortieth of the heap. Such a commit lists no changes.
-     */
-    public record Changes(Commit commit, List<Change> changes, boolean complete) {
-        /** The maximum number of listed changes of a commit. */
-        public static final int LISTED_MAX = 100_000;
-
-        public Changes {
-            changes = List.copyOf(changes);
-        }
-    }
-
-    /**
      * A commit and the one change that it made to a node or edge.
      *
      * @param complete false if the store no longer keeps its previous state

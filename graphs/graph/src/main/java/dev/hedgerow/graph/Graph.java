@@ -5,6 +5,7 @@ import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.EntityHistory;
+import dev.hedgerow.graph.branch.FeedReader;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.Tags;
 import dev.hedgerow.graph.branch.ValueOrigins;
@@ -507,6 +508,14 @@ public final class Graph {
         return CommitPath.lineage(graphContext, commit);
     }
 
+    /**
+     * Whether the commit was made on any branch of this graph. That is false for a commit that a
+     * restore has lost. A commit of a deleted branch counts while the history of a merge keeps it.
+     */
+    public boolean hasCommit(CommitTimestamp commit) {
+        return history.hasCommit(commit);
+    }
+
     /** The commits of a branch before the given one, newest first, including inherited commits. */
     public List<Commit> log(String branch, Optional<CommitTimestamp> before, int limit) {
         return log(new ViewAddress.Head(branch), before, limit);
@@ -584,12 +593,17 @@ public final class Graph {
     }
 
     /**
-     * Lists the commits after the given commit, oldest first, with their changes. A page has at
-     * most {@code limit} commits, and fewer if they have many changes. An empty page means that
-     * there are no more commits.
+     * Reads the commits of a branch after a position, oldest first, with their changes. A page also
+     * ends after about 4 MiB of rows. A commit that does not fit continues on the next page.
+     *
+     * @param commits the maximum number of commits, at least 1
+     * @param rows the maximum number of changed rows, at least 1
+     * @throws dev.hedgerow.kernel.HedgerowException COMMIT_NOT_FOUND if the branch does not contain
+     *     the commit of the position; HISTORY_GONE if the next commit is older than the retention,
+     *     or if the position is inside a commit and the epoch has changed
      */
-    public List<Commit.Changes> feed(String branch, CommitTimestamp after, int limit) {
-        return history.feed(branch, after, limit);
+    public Feed feed(String branch, Feed.Position after, int commits, int rows) {
+        return FeedReader.read(graphContext, branch, after, commits, rows);
     }
 
     /**

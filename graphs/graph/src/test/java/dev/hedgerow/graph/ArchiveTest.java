@@ -164,7 +164,7 @@ class ArchiveTest {
             Graph fork = test.fork("fork", ViewAddress.MAIN);
 
             assertThat(entries(test, fork)).isEqualTo(entries(test, test.graph));
-            assertThat(fork.feed("main", CommitTimestamp.ZERO, 5))
+            assertThat(TestGraph.feed(fork, "main", CommitTimestamp.ZERO, 5))
                     .singleElement()
                     .satisfies(first -> assertThat(first.changes()).hasSize(4));
             fork.write(WriteRequest.of("main", List.of(test.noPerson("ann")), "ann")).orThrow();

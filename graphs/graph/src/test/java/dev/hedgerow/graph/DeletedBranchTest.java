@@ -279,7 +279,7 @@ final class DeletedBranchTest {
                 for (Commit commit : graph.log(name, Optional.empty(), 100)) {
                     answers.add(TestGraph.state(graph, new ViewAddress.AtCommit(commit.id())));
                 }
-                answers.add(graph.feed(name, CommitTimestamp.ZERO, 100).toString());
+                answers.add(TestGraph.feed(graph, name, CommitTimestamp.ZERO, 100).toString());
                 PEOPLE.forEach(person ->
                         answers.add(
                                 graph.history(

@@ -229,8 +229,8 @@ final class ErasureTest {
                     state.keySet().removeIf(key -> key.contains(SECRET));
                     assertThat(site.state(at)).as(context).isEqualTo(state);
                 });
-                for (Commit.Changes commit :
-                        site.graph.feed(Branch.MAIN, CommitTimestamp.ZERO, 100)) {
+                for (Feed.Part commit :
+                        TestGraph.feed(site.graph, Branch.MAIN, CommitTimestamp.ZERO, 100)) {
                     assertThat(commit.commit().counts().total())
                             .as(context)
                             .isEqualTo(commit.changes().size());

@@ -228,13 +228,13 @@ class GraphModelTest {
     private static void replay(TestGraph test, String branch, Map<String, String> state) {
         var replayed = new TreeMap<String, String>();
         CommitTimestamp after = CommitTimestamp.ZERO;
-        List<Commit.Changes> page = test.graph.feed(branch, after, 7);
+        List<Feed.Part> page = TestGraph.feed(test.graph, branch, after, 7);
         while (!page.isEmpty()) {
-            for (Commit.Changes commit : page) {
+            for (Feed.Part commit : page) {
                 commit.changes().forEach(change -> apply(change, replayed));
                 after = commit.commit().id();
             }
-            page = test.graph.feed(branch, after, 7);
+            page = TestGraph.feed(test.graph, branch, after, 7);
         }
         assertThat(replayed).as("feed of " + branch).isEqualTo(state);
         assertThat(test.graph.log(branch, Optional.empty(), 1).getFirst().id())

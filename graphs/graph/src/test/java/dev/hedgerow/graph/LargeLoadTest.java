@@ -422,7 +422,7 @@ class LargeLoadTest {
             test.graph.createBranch(CreateBranch.of("dev", "ann"));
             load(test, "dev", people(test, 40)).orThrow();
 
-            assertThat(test.graph.feed("dev", before, 5))
+            assertThat(TestGraph.feed(test.graph, "dev", before, 5))
                     .singleElement()
                     .satisfies(commit -> assertThat(commit.changes()).hasSize(40));
             Difference difference =

@@ -284,7 +284,7 @@ class MergeEquivalenceTest {
     private static List<String> history(TestGraph test, String branch) {
         var history = new ArrayList<String>();
         List<Commit> log = test.graph.log(branch, Optional.empty(), 3);
-        for (Commit.Changes commit : test.graph.feed(branch, log.getLast().id(), 3)) {
+        for (Feed.Part commit : TestGraph.feed(test.graph, branch, log.getLast().id(), 3)) {
             history.add(
                     "%s %s %s"
                             .formatted(

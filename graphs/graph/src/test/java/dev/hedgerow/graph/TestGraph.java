@@ -8,6 +8,7 @@ import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.WriteOutcome.Committed;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -222,6 +223,15 @@ public final class TestGraph implements AutoCloseable {
 
     public Map<String, String> state(String branch) {
         return state(new ViewAddress.Head(branch));
+    }
+
+    /** One page of whole commits from the feed. */
+    public static List<Feed.Part> feed(
+            Graph graph, String branch, CommitTimestamp after, int commits) {
+        List<Feed.Part> parts =
+                graph.feed(branch, Feed.Position.after(after), commits, Integer.MAX_VALUE).parts();
+        assertThat(parts).allMatch(Feed.Part::isLast);
+        return parts;
     }
 
     /** The lines of a dump of a graph. */

@@ -9,6 +9,7 @@ import dev.hedgerow.schema.language.Printer;
 import dev.hedgerow.schema.language.SchemaCodec;
 import dev.hedgerow.schema.language.SchemaCompiler;
 import dev.hedgerow.schema.language.SystemTypes;
+import dev.hedgerow.schema.migration.MigrationCheck;
 import dev.hedgerow.schema.migration.SchemaDiff;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
@@ -116,6 +117,24 @@ public final class Schemas {
     /** The schema as canonical text in the schema language. Parsing it gives the same types. */
     public static String print(Schema schema) {
         return Printer.print(schema);
+    }
+
+    /**
+     * The text of a schema for a graph that has an earlier version. Exactly the parts whose number
+     * had another name there get {@code @rename_from}, and no part has {@code @convert}.
+     */
+    public static String printMigration(Schema before, Schema after) {
+        return Printer.printMigration(before, after);
+    }
+
+    /**
+     * Whether applying a text to the first schema does to existing rows what the change to the
+     * second one does: it keeps, drops and fills the same parts, and neither computes a value.
+     *
+     * @param text from {@link #printMigration}
+     */
+    public static boolean reproduces(Schema before, String text, Schema after) {
+        return MigrationCheck.reproduces(before, text, after);
     }
 
     /**

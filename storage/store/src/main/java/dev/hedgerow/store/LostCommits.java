@@ -1,8 +1,6 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -55,18 +53,5 @@ public final class LostCommits {
                 .filter(restore -> restore.stamp().isAfter(commit))
                 .map(restore -> restore.key().tuple().stamp(1))
                 .findFirst();
-    }
-
-    /**
-     * @throws HedgerowException COMMIT_NOT_FOUND if a restore has dropped the commit
-     */
-    public static void requireKept(Reader reader, CommitTimestamp commit) {
-        Optional<CommitTimestamp> backup = restoredTo(reader, commit);
-        if (backup.isPresent()) {
-            throw HedgerowException.of(
-                    Failure.COMMIT_NOT_FOUND,
-                    "The commit %s was lost: the server was restored to %s (%s). Discard what you have read since then, and continue from there"
-                            .formatted(commit, backup.get(), backup.get().instant()));
-        }
     }
 }

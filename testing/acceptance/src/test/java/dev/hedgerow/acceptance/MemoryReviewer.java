@@ -118,7 +118,7 @@ record MemoryReviewer(HedgerowClient client) {
                                 GRAPH, review.id(), group, Optional.empty(), all))
                 .changes()
                 .stream()
-                .filter(row -> row.view().orElseThrow().label().equals(label))
+                .filter(row -> row.view().label().equals(label))
                 .toList();
     }
 

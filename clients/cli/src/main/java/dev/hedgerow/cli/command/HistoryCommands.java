@@ -128,8 +128,8 @@ public final class HistoryCommands {
                 branch + TextFormat.moment(Optional.of(commit.at())),
                 commit.actor(),
                 change.op(),
-                change.view().orElseThrow().subject(),
-                change.view().orElseThrow().details(),
+                change.view().subject(),
+                change.view().details(),
                 commit.commit(),
                 commit.message());
     }

@@ -140,7 +140,7 @@ record ReviewChangeList(Session session, String graph, String review) {
     }
 
     private void print(History.Change change) {
-        ChangeView view = change.view().orElseThrow();
+        ChangeView view = change.view();
         session.print(
                 "  %s  %s %s".formatted(view.id(), ChangeView.sign(change.op()), view.subject()));
         if (view.fields().stream().anyMatch(field -> field.words().isPresent())) {

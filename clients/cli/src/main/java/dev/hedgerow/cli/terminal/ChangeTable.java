@@ -12,7 +12,7 @@ public final class ChangeTable {
     public static Table of(List<History.Change> changes) {
         Table table = Table.of("CHANGE", "ROW", "PROPERTIES");
         for (History.Change change : changes) {
-            ChangeView view = change.view().orElseThrow();
+            ChangeView view = change.view();
             table.row(change.op(), view.subject(), view.details());
         }
         return table;

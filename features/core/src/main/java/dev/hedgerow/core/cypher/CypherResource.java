@@ -41,7 +41,6 @@ import dev.hedgerow.query.RunningQueries.RunningQuery;
 import dev.hedgerow.query.SlowQueryLog.Order;
 import dev.hedgerow.query.SlowQueryLog.SlowQuery;
 import dev.hedgerow.schema.LabelRule;
-import dev.hedgerow.store.LostCommits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -183,7 +182,7 @@ public final class CypherResource {
             awaitVectors(open(runner, execution.graph()), at, query);
         }
         Graph graph = open(runner, execution.graph());
-        query.minCommit().ifPresent(this::requireKept);
+        query.minCommit().ifPresent(commit -> requireCommit(graph, commit));
         var settings =
                 Settings.of(
                         new CheckedTransaction.OfRequest(
@@ -287,10 +286,13 @@ public final class CypherResource {
                                         graph, new ViewAddress.Head(from.branch()), timeout, true));
     }
 
-    /** A later commit does not contain one that a restore has dropped. */
-    private void requireKept(CommitTimestamp commit) {
-        try (var now = engine.store().snapshot()) {
-            LostCommits.requireKept(now, commit);
+    /** Timestamps alone would take any later commit as proof that the graph has this one. */
+    private static void requireCommit(Graph graph, CommitTimestamp commit) {
+        if (!graph.hasCommit(commit)) {
+            throw HedgerowException.of(
+                    Failure.COMMIT_NOT_FOUND,
+                    "Graph '%s' does not have the minCommit %s: a restore has lost it, its branch was deleted, or it belongs to another graph"
+                            .formatted(graph.entry().name(), commit));
         }
     }
 

@@ -6,7 +6,6 @@ import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Row.Mutate;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.DiffRequest;
-import dev.hedgerow.api.RowEndpoints.FeedRequest;
 import dev.hedgerow.api.RowEndpoints.MutateRequest;
 import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
 import dev.hedgerow.api.RowEndpoints.ShowNodeRequest;
@@ -20,7 +19,6 @@ import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.Parameters;
-import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.files.Row;
@@ -45,8 +43,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries.WriteAttempt;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.store.LostCommits;
-import dev.hedgerow.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,13 +59,15 @@ import tools.jackson.databind.json.JsonMapper;
 /** Writes, reads and compares the rows of a graph in the store, without Cypher. */
 public final class RowResource {
     private static final String WRITE_ROWS = "write rows";
-    private static final String READ_FEED = "read the feed";
     public static final String COMPARE = "compare";
     public static final String EXPORT_ROWS = "export rows";
     public static final String READ_ROWS = "read rows";
     public static final String READ_HISTORY = "read the history";
 
     private static final int OPS_MAX = 10_000;
+
+    /** The maximum number of changes that a mutation returns. Its counts have all. */
+    private static final int DIFF_MAX = 100_000;
 
     /** How long a mutation waits for the turns of conflicting writes. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
@@ -92,7 +90,7 @@ public final class RowResource {
                 Route.of(RowEndpoints.SHOW_NODE, this::node),
                 Route.of(RowEndpoints.NODE_HISTORY, this::history),
                 Route.of(RowEndpoints.DIFF, this::diff),
-                Route.of(RowEndpoints.FEED, this::feed));
+                new FeedResource(engine, authorizer).route());
     }
 
     /**
@@ -208,7 +206,7 @@ public final class RowResource {
             return List.of();
         }
         var before = new ViewAddress.AtCommit(commits.getLast().id());
-        var selection = Difference.Selection.first(Commit.Changes.LISTED_MAX);
+        var selection = Difference.Selection.first(DIFF_MAX);
         return engine.charged(
                         principal.account(),
                         () -> open.diff(before, new ViewAddress.AtCommit(commit), selection))
@@ -349,56 +347,6 @@ public final class RowResource {
         try (GraphView view = open.view(at)) {
             var _ = view.export(writer);
         }
-    }
-
-    /** Lists complete commits, oldest first. It waits up to the time limit for the first one. */
-    private History.Feed feed(Call call, FeedRequest request) {
-        Principal principal = call.principal();
-        String branch = Parameters.branch(request.on());
-        CommitTimestamp after =
-                request.page().after().map(Parameters::commit).orElse(CommitTimestamp.ZERO);
-        Duration patience = Duration.ofMillis(request.waitMs());
-        Graph open = authorizer.graph(principal, Privilege.READ, READ_FEED, request.graph());
-        try (var now = engine.store().snapshot()) {
-            LostCommits.requireKept(now, after);
-            if (after.isAfter(now.stamp())) {
-                // The feed would skip every commit until then.
-                throw HedgerowException.of(
-                        Failure.COMMIT_NOT_FOUND,
-                        "%s is after the newest commit of this server, so it comes from another one"
-                                .formatted(after));
-            }
-        }
-        List<Commit.Changes> commits;
-        try (Store.Watch watch = open.watch(branch)) {
-            commits =
-                    engine.charged(
-                            principal.account(),
-                            () -> open.feed(branch, after, request.page().limit()));
-            if (commits.isEmpty() && patience.isPositive() && watch.await(patience)) {
-                commits =
-                        engine.charged(
-                                principal.account(),
-                                () -> open.feed(branch, after, request.page().limit()));
-            }
-        }
-        // The caller can have lost the graph during the wait.
-        Principal reader = patience.isPositive() ? call.reauthenticate() : principal;
-        CommitTimestamp next = commits.isEmpty() ? after : commits.getLast().commit().id();
-        return new History.Feed(
-                authorizer.entry(reader, Privilege.READ, READ_FEED, open.id().value()).name(),
-                branch,
-                commits.stream().map(RowResource::commit).toList(),
-                next.toString());
-    }
-
-    private static History.Delta commit(Commit.Changes commit) {
-        return new History.Delta(
-                commit.commit().id().toString(),
-                ResponseFormats.time(commit.commit().time()),
-                commit.commit().actor(),
-                commit.commit().message(),
-                RowViews.plain(commit.changes()));
     }
 
     /**

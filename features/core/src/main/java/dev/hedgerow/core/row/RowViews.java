@@ -111,25 +111,14 @@ public final class RowViews {
         return rows.stream().map(row -> change(row, captions)).toList();
     }
 
-    /** The changes without their presentation, for programs. */
-    public static List<History.Change> plain(List<Change> changes) {
-        return changes.stream()
-                .filter(RowViews::isShown)
-                .map(change -> change(change, Optional.empty()))
-                .toList();
-    }
-
     /** Retired ids are the bookkeeping of an open graph. */
     public static boolean isShown(Change change) {
         return !change.key().type().equals(OpenRow.RETIRED);
     }
 
     public static History.Change change(ChangedRow row, Captions captions) {
-        return change(row.change(), Optional.of(ChangeViews.of(row, captions)));
-    }
-
-    private static History.Change change(Change change, Optional<ChangeView> view) {
-        return switch (change) {
+        ChangeView view = ChangeViews.of(row, captions);
+        return switch (row.change()) {
             case Change.OfNode node -> change(node, view);
             case Change.OfEdge edge -> change(edge, view);
         };
@@ -167,7 +156,7 @@ public final class RowViews {
                 change.mergedTruncated());
     }
 
-    private static History.Change change(Change.OfNode change, Optional<ChangeView> view) {
+    private static History.Change change(Change.OfNode change, ChangeView view) {
         Optional<OpenRow> row = change.after().or(change::before).flatMap(RowViews::open);
         return new History.Change(
                 op(change.kind()),
@@ -185,7 +174,7 @@ public final class RowViews {
                 view);
     }
 
-    private static History.Change change(Change.OfEdge change, Optional<ChangeView> view) {
+    private static History.Change change(Change.OfEdge change, ChangeView view) {
         EntityKey.EdgeKey key = change.key();
         Optional<OpenRow> row = change.after().or(change::before).flatMap(RowViews::open);
 

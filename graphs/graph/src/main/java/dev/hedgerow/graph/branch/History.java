@@ -7,18 +7,17 @@ import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.CommitCodec.ChangedKey;
 import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.graph.storage.Ref;
-import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
-import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -37,26 +36,14 @@ import java.util.function.Predicate;
  * points. They are older than the branch's own commits, so the logs are read one after the other.
  */
 public final class History {
-    /** A page of the feed ends after the commit with which it has this many changes. */
-    static final int FEED_CHANGES = 10_000;
-
-    /** A page of the feed ends after this many bytes of stored rows. */
-    private static final long FEED_BYTES = 16L << 20;
-
     /** The number of changed keys that are compared at a time. */
     public static final int KEYS_MAX = 250_000;
-
-    /** The feed lists the rows of a commit up to this size: about 25 MB with the default heap. */
-    private static final long LISTED_BYTES = HeapBudget.buffer(10);
 
     private final GraphContext graphContext;
 
     public History(GraphContext graphContext) {
         this.graphContext = graphContext;
     }
-
-    /** A log entry and the layer that contains it. */
-    private record Found(Layer layer, String branch, Entry entry) {}
 
     public List<Commit> log(ViewAddress address, Optional<CommitTimestamp> before, int limit) {
         try (var open = BranchSnapshot.open(graphContext, address)) {
@@ -173,93 +160,27 @@ public final class History {
         return first;
     }
 
-    public List<Commit.Changes> feed(String branch, CommitTimestamp after, int limit) {
-        try (var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch))) {
-            var page = new ArrayList<Commit.Changes>();
-            int changes = 0;
-            long bytes = 0;
-            for (Found found : since(open, after, limit)) {
-                Commit.Changes commit = changes(found);
-                page.add(commit);
-                changes += commit.changes().size();
-                bytes += commit.changes().stream().mapToLong(Sizes::of).sum();
-                if (changes >= FEED_CHANGES || bytes >= Math.min(FEED_BYTES, LISTED_BYTES / 2)) {
-                    break;
-                }
+    /** See {@code Graph.hasCommit}. */
+    public boolean hasCommit(CommitTimestamp commit) {
+        Key onBranch = GraphKeys.commitBranch(graphContext.id(), commit);
+        try (var now = graphContext.store().snapshot()) {
+            Key onMain = new BranchKeys(graphContext.id(), BranchRecord.MAIN).commit(commit);
+            if (now.get(onMain).isPresent() || now.get(onBranch).isPresent()) {
+                return true;
             }
-            return page;
-        }
-    }
-
-    /**
-     * Commits after the timestamp, oldest first: those of the lowest layer, then those of the
-     * layers above.
-     */
-    private static List<Found> since(BranchSnapshot open, CommitTimestamp after, int limit) {
-        var found = new ArrayList<Found>();
-        for (Segment segment : open.layers().lineage().since(after)) {
-            Layer layer = open.layers().layer(segment);
-            String name = segment.name();
-            KeyRange range = layer.space().log().after(layer.space().commit(after));
-            for (Entry entry :
-                    layer.reader().scan(range, limit - found.size(), Direction.ASCENDING)) {
-                found.add(new Found(layer, name, entry));
-            }
-            if (found.size() == limit) {
-                break;
+            if (commit.isAfter(now.stamp())) {
+                return false;
             }
         }
-        return found;
-    }
-
-    private Commit.Changes changes(Found found) {
-        Commit commit = CommitCodec.decode(found.branch(), found.entry());
-        if (commit.counts().total() > Commit.Changes.LISTED_MAX) {
-            return new Commit.Changes(commit, List.of(), false);
-        }
-        List<ChangedKey> changed =
-                CommitCodec.changed(found.layer().reader(), found.layer().space(), found.entry());
-        var changes = new ArrayList<Change>(changed.size());
-        try (var then = graphContext.snapshot(commit.id())) {
-            var rowMapper = graphContext.rows(commit.schemaVersion());
-            BranchKeys space = found.layer().space();
-            long bytes = 0;
-            for (ChangedKey change : changed) {
-                boolean deleted = change.kind() == Change.Kind.DELETED;
-                changes.add(
-                        switch (change.ref()) {
-                            case NodeRef ref ->
-                                    new Change.OfNode(
-                                            change.kind(),
-                                            rowMapper.key(ref),
-                                            Optional.empty(),
-                                            deleted
-                                                    ? Optional.empty()
-                                                    : then.get(space.node(ref))
-                                                            .map(entry ->
-                                                                    rowMapper.node(ref, entry)));
-                            case EdgeRef ref ->
-                                    new Change.OfEdge(
-                                            change.kind(),
-                                            rowMapper.key(ref),
-                                            Optional.empty(),
-                                            deleted
-                                                    ? Optional.empty()
-                                                    : then.get(space.edge(ref))
-                                                            .map(entry ->
-                                                                    rowMapper.edge(ref, entry)));
-                        });
-                long size = Sizes.of(changes.getLast());
-                if (bytes + size > LISTED_BYTES) {
-                    // an error would stop every reader of the feed at this commit
-                    Sizes.refund(bytes);
-                    return new Commit.Changes(commit, List.of(), false);
-                }
-                Sizes.charge(size);
-                bytes += size;
+        // A dropped branch has no current keys, but its merged versions stay.
+        try (var then = graphContext.snapshot(commit)) {
+            return then.get(onBranch).isPresent();
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
             }
+            return false;
         }
-        return new Commit.Changes(commit, changes, true);
     }
 
     /** Fails with LIMIT_EXCEEDED if there are too many keys for one comparison. */

@@ -174,10 +174,24 @@ public final class CommitCodec {
     /** The same keys in chunks, which are read on demand because each is large. */
     public static Iterable<List<ChangedKey>> changedChunks(
             Reader reader, BranchKeys space, Entry entry) {
+        return () -> chunkStream(reader, space, entry, 0).map(Chunk::keys).iterator();
+    }
+
+    /** Consecutive changed keys of a commit. Keys in the log entry itself are chunk 0. */
+    public record Chunk(int number, List<ChangedKey> keys) {}
+
+    /** The chunks of a commit from a number on, without a read of the earlier ones. */
+    public static Iterable<Chunk> chunks(Reader reader, BranchKeys space, Entry entry, int first) {
+        return () -> chunkStream(reader, space, entry, first).iterator();
+    }
+
+    private static Stream<Chunk> chunkStream(
+            Reader reader, BranchKeys space, Entry entry, int first) {
         return switch (entry.tuple().get(CHANGES)) {
-            case byte[] inline -> List.of(decode(inline));
-            case CommitTimestamp load -> chunks(reader, space.chunks(load));
-            case null -> chunks(reader, space.chunks(stamp(entry.key())));
+            case byte[] inline ->
+                    first == 0 ? Stream.of(new Chunk(0, decode(inline))) : Stream.empty();
+            case CommitTimestamp load -> storedChunks(reader, space, load, first);
+            case null -> storedChunks(reader, space, stamp(entry.key()), first);
             default ->
                     throw HedgerowException.of(
                             Failure.CORRUPT, "The log entry %s is damaged".formatted(entry.key()));
@@ -185,16 +199,20 @@ public final class CommitCodec {
     }
 
     /** One chunk is in memory at a time. */
-    private static Iterable<List<ChangedKey>> chunks(Reader reader, KeyRange range) {
+    private static Stream<Chunk> storedChunks(
+            Reader reader, BranchKeys space, CommitTimestamp written, int from) {
+        KeyRange range = space.chunks(written).startingAt(space.chunk(written, from));
         Function<KeyRange, List<Entry>> first =
                 rest -> reader.scan(rest, 1, Reader.Direction.ASCENDING);
-        return () ->
-                Stream.iterate(
-                                first.apply(range),
-                                next -> !next.isEmpty(),
-                                last -> first.apply(range.after(last.getFirst().key())))
-                        .map(next -> decode(next.getFirst().tuple().bytes(0)))
-                        .iterator();
+        return Stream.iterate(
+                        first.apply(range),
+                        next -> !next.isEmpty(),
+                        last -> first.apply(range.after(last.getFirst().key())))
+                .map(List::getFirst)
+                .map(chunk ->
+                        new Chunk(
+                                Math.toIntExact(GraphKeys.inBranch(chunk.key()).number(2)),
+                                decode(chunk.tuple().bytes(0))));
     }
 
     /** Encodes changed keys in chunks of about {@link #CHUNK_BYTES}. */

@@ -273,30 +273,73 @@ public final class RowMapper {
 
     /** The node as a row for a load. */
     public Row row(Node node) {
-        return new Row.NodeRow(
-                new SourceLocation("export", 1),
-                RowOperation.UPSERT,
-                node.type().name(),
-                node.type().hasGeneratedId()
-                        ? Optional.of(node.key().getFirst().toString())
-                        : Optional.empty(),
-                Optional.empty(),
-                given(node.type(), node.values()));
+        return row(RowOperation.UPSERT, node.type(), node.key(), given(node.type(), node.values()));
     }
 
     /** The edge as a row for a load. */
     public Row row(Edge edge) {
+        var key = new EntityKey.EdgeKey(edge.type().name(), edge.from(), edge.to(), edge.key());
+        return row(RowOperation.UPSERT, edge.type(), key, given(edge.type(), edge.values()));
+    }
+
+    /** The row that makes a change in a load. An update is an upsert, which has the whole row. */
+    public static Row row(Schema schema, Change change) {
+        RowOperation op =
+                switch (change.kind()) {
+                    case INSERTED -> RowOperation.INSERT;
+                    case UPDATED -> RowOperation.UPSERT;
+                    case DELETED -> RowOperation.DELETE;
+                };
+        return switch (change) {
+            case Change.OfNode(_, EntityKey.NodeKey key, _, Optional<Node> after) -> {
+                NodeType type = schema.node(key.type()).orElseThrow();
+                yield row(op, type, key.key(), data(type, key.key(), after.map(Node::values)));
+            }
+            case Change.OfEdge(_, EntityKey.EdgeKey key, _, Optional<Edge> after) -> {
+                EdgeType type = schema.edge(key.type()).orElseThrow();
+                yield row(op, type, key, data(type, key.key(), after.map(Edge::values)));
+            }
+        };
+    }
+
+    private static Row row(
+            RowOperation op, NodeType type, List<Object> key, Map<String, @Nullable Object> data) {
+        return new Row.NodeRow(
+                new SourceLocation("export", 1),
+                op,
+                type.name(),
+                type.hasGeneratedId() ? Optional.of(key.getFirst().toString()) : Optional.empty(),
+                Optional.empty(),
+                data);
+    }
+
+    private static Row row(
+            RowOperation op,
+            EdgeType type,
+            EntityKey.EdgeKey key,
+            Map<String, @Nullable Object> data) {
         return new Row.EdgeRow(
                 new SourceLocation("export", 1),
-                RowOperation.UPSERT,
-                edge.type().name(),
-                edge.type().isMulti()
-                        ? Optional.of(edge.key().getFirst().toString())
-                        : Optional.empty(),
-                plain(edge.from()),
-                plain(edge.to()),
+                op,
+                type.name(),
+                type.isMulti() ? Optional.of(key.key().getFirst().toString()) : Optional.empty(),
+                plain(key.from()),
+                plain(key.to()),
                 Optional.empty(),
-                given(edge.type(), edge.values()));
+                data);
+    }
+
+    /** The values by name; for a deleted row, only those of its key. */
+    private static Map<String, @Nullable Object> data(
+            EntityType type, List<Object> key, Optional<Map<Integer, Object>> values) {
+        if (values.isPresent()) {
+            return given(type, values.get());
+        }
+        var data = new LinkedHashMap<String, @Nullable Object>();
+        for (int i = 0; i < type.key().size(); i++) {
+            data.put(type.key().get(i).name(), Values.toJson(key.get(i), false));
+        }
+        return data;
     }
 
     private static List<Object> plain(List<Object> key) {

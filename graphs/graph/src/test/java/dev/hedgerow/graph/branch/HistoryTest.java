@@ -9,6 +9,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.EveryStore;
+import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.StoreKind;
 import dev.hedgerow.graph.TestGraph;
@@ -149,7 +150,7 @@ class HistoryTest {
             CommitTimestamp middle = test.commit(test.person("ann", "age", 2)).commit();
             test.commit(test.noPerson("bob"));
 
-            List<Commit.Changes> feed = test.graph.feed(Branch.MAIN, start, 10);
+            List<Feed.Part> feed = TestGraph.feed(test.graph, Branch.MAIN, start, 10);
 
             assertThat(feed).hasSize(3);
             assertThat(feed.getFirst().changes())
@@ -164,8 +165,9 @@ class HistoryTest {
             assertThat(feed.get(2).changes())
                     .extracting(HistoryTest::text)
                     .containsExactly("DELETED Person[bob]", "DELETED Knows[ann]->[bob]");
-            assertThat(test.graph.feed(Branch.MAIN, middle, 10)).hasSize(1);
-            assertThat(test.graph.feed(Branch.MAIN, start, 2)).isEqualTo(feed.subList(0, 2));
+            assertThat(TestGraph.feed(test.graph, Branch.MAIN, middle, 10)).hasSize(1);
+            assertThat(TestGraph.feed(test.graph, Branch.MAIN, start, 2))
+                    .isEqualTo(feed.subList(0, 2));
         }
     }
 
@@ -191,7 +193,7 @@ class HistoryTest {
             }
             test.commit(rows.toArray(Row[]::new));
 
-            Commit.Changes all = test.graph.feed(Branch.MAIN, start, 1).getFirst();
+            Feed.Part all = TestGraph.feed(test.graph, Branch.MAIN, start, 1).getFirst();
 
             assertThat(all.changes()).hasSize(18_000);
             assertThat(all.changes()).extracting(Change::key).doesNotHaveDuplicates();

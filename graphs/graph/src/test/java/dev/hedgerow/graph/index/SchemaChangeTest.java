@@ -95,7 +95,7 @@ class SchemaChangeTest {
                 assertThat(TestGraph.state(then))
                         .containsEntry("Person[ann]", "{age=41, city=Bonn, name=ann}");
             }
-            assertThat(test.graph.feed(Branch.MAIN, before, 10))
+            assertThat(TestGraph.feed(test.graph, Branch.MAIN, before, 10))
                     .extracting(commit -> commit.commit().schemaVersion())
                     .containsExactly(2, 2);
         }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.EveryStore;
+import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeConflict;
@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +100,18 @@ class LargeMergeTest {
             assertThat(preview.changes()).hasSize(MergePreview.CHANGES_MAX);
             assertThat(preview.isTruncated()).isTrue();
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 9)).hasSize(4);
-            List<Commit.Changes> feed = test.graph.feed(Branch.MAIN, before, 9);
-            assertThat(feed).extracting(Commit.Changes::complete).containsExactly(true, false);
+            var listed = new TreeMap<CommitTimestamp, Long>();
+            for (Feed page = test.graph.feed(Branch.MAIN, Feed.Position.after(before), 9, 10_000);
+                    !page.parts().isEmpty();
+                    page = test.graph.feed(Branch.MAIN, page.next(), 9, 10_000)) {
+                page.parts()
+                        .forEach(part ->
+                                listed.merge(
+                                        part.commit().id(),
+                                        (long) part.changes().size(),
+                                        Long::sum));
+            }
+            assertThat(listed.values()).containsExactly(2L, merged.counts().total());
             try (GraphView view = test.graph.view(ViewAddress.MAIN)) {
                 assertThat(view.count(view.schema().node("Person").orElseThrow()))
                         .isEqualTo(count + 1L);

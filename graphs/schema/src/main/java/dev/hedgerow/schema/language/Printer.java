@@ -20,9 +20,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints schemas in a canonical form: interfaces, node types, edge types. Node types list all
@@ -37,17 +40,78 @@ public final class Printer {
 
     private final StringBuilder out = new StringBuilder();
 
-    private Printer() {}
+    /** Null if annotations are printed as they are stored. */
+    private final @Nullable Migration migration;
+
+    /** Two versions of a schema, whose parts are matched by number. */
+    private record Migration(Schema before, Schema after) {
+        /** The earlier name of a type. All pairs of an edge declaration share its text. */
+        Optional<String> oldName(EntityType type) {
+            return declared(type)
+                    .flatMap(each -> before.find(each.number()).stream())
+                    .map(EntityType::declaredName)
+                    .filter(name -> !name.equals(type.declaredName()))
+                    .findFirst();
+        }
+
+        Optional<String> oldName(EntityType type, String property) {
+            return declared(type)
+                    .flatMap(each -> oldProperty(each, property).stream())
+                    .map(Property::name)
+                    .filter(name -> !name.equals(property))
+                    .findFirst();
+        }
+
+        private Optional<Property> oldProperty(EntityType type, String name) {
+            return before.find(type.number())
+                    .flatMap(old ->
+                            type.property(name).flatMap(now -> old.shape().find(now.number())));
+        }
+
+        private Stream<? extends EntityType> declared(EntityType type) {
+            return type instanceof EdgeType edge ? after.pairs(edge).stream() : Stream.of(type);
+        }
+    }
+
+    private Printer() {
+        this(null);
+    }
+
+    private Printer(@Nullable Migration migration) {
+        this.migration = migration;
+    }
 
     /** See {@link dev.hedgerow.schema.Schemas#print}. */
     public static String print(Schema schema) {
+        return new Printer().schema(schema);
+    }
+
+    /** See {@link dev.hedgerow.schema.Schemas#printMigration}. */
+    public static String printMigration(Schema before, Schema after) {
+        return new Printer(new Migration(before, after)).schema(after);
+    }
+
+    private String schema(Schema schema) {
         if (schema.isOpen()) {
             return OpenPrinter.print(schema);
         }
-        var printer = new Printer();
-        printer.nodes(schema);
-        schema.declarations().forEach(pairs -> printer.edge(pairs.getFirst(), ends(pairs)));
-        return printer.out.isEmpty() ? Schemas.TYPED : printer.out.toString();
+        nodes(schema);
+        schema.declarations().forEach(pairs -> edge(pairs.getFirst(), ends(pairs)));
+        return out.isEmpty() ? Schemas.TYPED : out.toString();
+    }
+
+    /** The annotations to print. A migration replaces those that directed earlier migrations. */
+    private List<Annotation> printed(
+            List<Annotation> stored, Function<Migration, Optional<String>> oldName) {
+        if (migration == null) {
+            return stored;
+        }
+        var annotations = new ArrayList<>(stored);
+        annotations.removeIf(each -> MIGRATING.contains(each.name()));
+        oldName.apply(migration)
+                .map(name -> new Annotation(Annotation.RENAME_FROM, Optional.of(name), Map.of()))
+                .ifPresent(annotations::add);
+        return annotations;
     }
 
     /** The schema with one declaration for each pair of ends, in the order of its edge types. */
@@ -164,7 +228,7 @@ public final class Printer {
         annotations(type.annotations());
         out.append(" {\n");
         for (Property property : type.properties()) {
-            property(property, property.annotations());
+            property(property, printed(property.annotations(), _ -> Optional.empty()));
             out.append('\n');
         }
         out.append("}\n");
@@ -180,7 +244,7 @@ public final class Printer {
                                     ", ",
                                     type.interfaces().stream().map(Printer::typeName).toList()));
         }
-        annotations(type.annotations());
+        annotations(printed(type.annotations(), change -> change.oldName(type)));
         out.append(" {\n");
         body(type, _ -> true);
         out.append("}\n");
@@ -193,7 +257,7 @@ public final class Printer {
             out.append(" @multi");
         }
         card(type.outgoing(), type.incoming());
-        annotations(type.annotations());
+        annotations(printed(type.annotations(), change -> change.oldName(type)));
         if (!type.properties().isEmpty() || !type.constraints().isEmpty()) {
             out.append(" {\n");
             body(type, _ -> true);
@@ -226,7 +290,11 @@ public final class Printer {
             if (!isShown.test(property.number())) {
                 continue;
             }
-            property(property, property.annotations());
+            property(
+                    property,
+                    printed(
+                            property.annotations(),
+                            change -> change.oldName(type, property.name())));
             if (type.key().size() == 1 && type.key().contains(property)) {
                 out.append(" @key");
             }

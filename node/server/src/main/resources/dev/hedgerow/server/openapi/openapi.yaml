@@ -424,11 +424,12 @@ paths:
     get:
       tags: [Row]
       operationId: feed
-      description: "Lists the commits of a branch after a commit, oldest first, with the changed rows. Commits are never split. `after` is a commit; without it, the feed starts at the first one."
+      description: "Lists the commits of a branch after a position, oldest first, with their schema changes and changed rows. `after` is a commit or the `next` of a page; without it, the feed starts at the first commit. A page ends after `limit` commits, `maxRows` rows or about 4 MiB, and a commit that does not fit continues on the next page.\n\nA position that the branch does not contain fails with `commit_not_found`, and one whose next rows are no longer kept with `history_gone`. Take a new snapshot then."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
         - {name: waitMs, in: query, description: "The maximum time to wait for a first commit", schema: {type: integer, minimum: 0, maximum: 30000, default: 0}}
+        - {name: maxRows, in: query, description: "The maximum number of changed rows on the page", schema: {type: integer, minimum: 1, maximum: 10000, default: 10000}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -2572,9 +2573,9 @@ components:
         cells: {type: array, items: {$ref: "#/components/schemas/Cell"}}
         moves: {type: array, items: {$ref: "#/components/schemas/Placement"}}
     Change:
-      description: "A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id."
+      description: "A changed row: `data` has the new values and `before` the old ones. In an open graph they have the properties, `type` is the first label, and `key` is the element id."
       type: object
-      required: [op]
+      required: [op, view]
       properties:
         op: {type: string, enum: [insert, update, delete]}
         type: {type: string}
@@ -2585,7 +2586,7 @@ components:
         before: {type: object}
         data: {type: object}
         entity: {$ref: "#/components/schemas/ChangedEntity", description: "Only for a node of an open graph"}
-        view: {$ref: "#/components/schemas/ChangeView", description: "Not in the feed"}
+        view: {$ref: "#/components/schemas/ChangeView"}
     ChangeBranch:
       description: "A request to change a branch."
       type: object
@@ -3045,15 +3046,18 @@ components:
         name: {type: string}
         branches: {type: integer, description: "How many the request has deleted, with this one"}
     Delta:
-      description: "One commit of a feed, with its changed rows."
+      description: "A commit in the change feed, or the part of it that fits on the page. To follow it, apply its schema, and then load the changes of all its parts together."
       type: object
-      required: [commit, at, actor, message, changes]
+      required: [commit, at, actor, message, needsSnapshot, changes, last]
       properties:
         commit: {type: string}
         at: {type: string, format: date-time}
         actor: {type: string}
         message: {type: string}
-        changes: {type: array, items: {$ref: "#/components/schemas/Change"}}
+        schema: {type: string, description: "The text of the new schema, with `@rename_from` for what the commit renames. Only the first part of a commit that creates the graph or changes its schema has it."}
+        needsSnapshot: {type: boolean, description: "True in the first part of a commit that changes values which neither its schema nor its changes express, as a conversion does. Export this or a later commit, and continue after that one."}
+        changes: {type: array, items: {$ref: "#/components/schemas/Row"}, description: "Rows as a load reads them, with the `op` `insert`, `upsert` for a changed row with all its values, or `delete`"}
+        last: {type: boolean, description: "False if the commit continues on the next page"}
     Diff:
       description: "The difference between two views."
       type: object
@@ -3123,13 +3127,17 @@ components:
         pinned: {type: boolean}
         earlier: {type: array, items: {type: string}, description: "Up to five texts that it has replaced, the latest first"}
     Feed:
-      description: "A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page."
+      description: "A page of the change feed. Take a new snapshot if `graphId` or `epoch` differs from the previous page."
       type: object
-      required: [graph, branch, commits, next]
+      required: [graph, graphId, branch, epoch, head, commits, next]
       properties:
         graph: {type: string}
+        graphId: {type: string, description: "The id of the graph, which differs if another graph has taken its name"}
         branch: {type: string}
-        commits: {type: array, items: {$ref: "#/components/schemas/Delta"}}
+        epoch: {type: integer, description: "Changes when an erasure removes data from earlier commits. The feed does not list what was erased."}
+        head: {type: string, description: "The newest commit of the branch"}
+        release: {type: string, description: "The commit that readers see, if the branch has a pinned release"}
+        commits: {type: array, items: {$ref: "#/components/schemas/Delta"}, description: "Oldest first; empty if there is no commit after the position"}
         next: {type: string, description: "The `after` of the next request"}
     FileChoice:
       description: "Decisions about a file."
@@ -4138,7 +4146,7 @@ components:
         cypher: {type: string, maxLength: 65536}
         parameters: {type: object}
         at: {type: string, description: "A view, `main` when absent"}
-        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit"}
+        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000}
         maxRows: {type: integer, minimum: 1, maximum: 1000000}
         readOnly: {type: boolean, description: "Whether a query that changes the graph is refused"}
@@ -4501,7 +4509,7 @@ components:
         name: {type: string, description: "Of the query; optional if the file has only one"}
         parameters: {type: object, description: "JSON values, which take the declared types. A string is accepted for every type."}
         at: {type: string, description: "The view to read, or the branch to change. Default: `main`."}
-        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit"}
+        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000}
         maxRows: {type: integer, minimum: 1, maximum: 1000000}
         message: {type: string, maxLength: 4096, description: "The message of the commit of a mutation"}
@@ -4515,7 +4523,7 @@ components:
         parameters: {type: object, description: "JSON values, which take the declared types. A string is accepted for every type."}
         at: {type: string, description: "The view to read, or the branch to change. Default: `main`."}
         definedAt: {type: string, description: "The view whose text of the query runs. Default: `at`. A token that is limited to queries always runs the text of `main`."}
-        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit"}
+        minCommit: {type: string, description: "The query fails with `behind` when its result cannot contain this commit, and with `commit_not_found` when the graph does not have it"}
         timeoutMs: {type: integer, minimum: 1, maximum: 300000}
         maxRows: {type: integer, minimum: 1, maximum: 1000000}
         message: {type: string, maxLength: 4096, description: "The message of the commit of a mutation"}

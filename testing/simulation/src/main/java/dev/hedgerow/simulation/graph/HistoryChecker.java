@@ -3,6 +3,7 @@ package dev.hedgerow.simulation.graph;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Feed;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
@@ -163,15 +164,17 @@ final class HistoryChecker {
 
     private BranchState feed(String branch, List<Commit> fed) {
         var rows = new TreeMap<ModelKey, BranchState.Row>();
-        CommitTimestamp after = CommitTimestamp.ZERO;
+        Feed.Position after = Feed.Position.START;
         while (true) {
-            List<Commit.Changes> page = graph.feed(branch, after, PAGE);
-            for (Commit.Changes commit : page) {
-                fed.add(commit.commit());
-                commit.changes().forEach(change -> apply(rows, change));
-                after = commit.commit().id();
+            Feed page = graph.feed(branch, after, PAGE, PAGE);
+            for (Feed.Part part : page.parts()) {
+                if (part.isLast()) {
+                    fed.add(part.commit());
+                }
+                part.changes().forEach(change -> apply(rows, change));
             }
-            if (page.isEmpty()) {
+            after = page.next();
+            if (page.parts().isEmpty()) {
                 return new BranchState(rows);
             }
         }

@@ -164,8 +164,7 @@ class BackupTest {
         try (var server = new LiveServer(folder.resolve("second"))) {
             assertThat(statusesAfter(server, lost)).containsOnly(404);
             assertThat(statusesAfter(server, kept)).containsOnly(200);
-            assertThat(statusesAfter(server, CommitTimestamp.MAX.toString()))
-                    .containsExactly(404, 503);
+            assertThat(statusesAfter(server, CommitTimestamp.MAX.toString())).containsOnly(404);
             assertThat(statusesAfter(server, later)).containsOnly(200);
             assertThat(server.ask(newSecret, "GET", "/v1/graphs", null).status()).isEqualTo(200);
         }

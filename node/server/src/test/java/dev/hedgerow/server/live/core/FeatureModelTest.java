@@ -49,7 +49,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Runs the features in random order on one graph in two cells, with the same Cypher for a typed and
  * an open graph. The model has the people of main, of its release, of each tag, and of a deep tree
- * of branches.
+ * of branches. A consumer of the change feed must equal the export of main at each commit.
  */
 @Timeout(600)
 final class FeatureModelTest {
@@ -80,6 +80,7 @@ final class FeatureModelTest {
     private ForgedProvider provider;
     private LiveFleet fleet;
     private LiveServer server;
+    private FeedModel feed;
     private boolean isOpen;
     private int serial;
     private int approvals;
@@ -102,6 +103,7 @@ final class FeatureModelTest {
                                 Files.createDirectory(folder.resolve("archive")).toString()),
                         "east");
         server = fleet.control();
+        feed = new FeedModel(server, random, story);
         provider.register(server);
         server.policy(
                 "rules: [{id: a, group: 'oidc:staff', graphs: [shop], actions: [write, approve]}]");
@@ -148,6 +150,8 @@ final class FeatureModelTest {
                                     () -> load(isOpen),
                                     this::hibernate,
                                     this::restoreBackup,
+                                    () -> feed.changeSchema(open),
+                                    feed::restore,
                                     this::move));
             for (int round = 0; round < Scale.of(10, 1); round++) {
                 Collections.shuffle(steps, random);
@@ -157,8 +161,10 @@ final class FeatureModelTest {
                     tree.change(server);
                     step.run();
                     check(SHOP);
+                    feed.consumer().follow();
                 }
             }
+            feed.consumer().catchUp();
             tree.all().forEach((name, people) -> check(SHOP, name, people));
             tree.assertDeepAndPruned();
             promote(mention());
@@ -550,9 +556,11 @@ final class FeatureModelTest {
         List<String> words = Objects.requireNonNull(known.remove(k));
         tag("about " + words.get(1));
         promote("about " + words.get(2));
+        feed.consumer().follow();
         if (random.nextBoolean() && main.remove(k) != null) {
             run("main", "MATCH (p:P {k: '%s'}) DETACH DELETE p".formatted(k));
         }
+        feed.consumer().requireSnapshot();
         String lock = ok(post("/lock", Map.of("holder", "job of " + words.get(1)))).text("token");
         ok(
                 server.ask(

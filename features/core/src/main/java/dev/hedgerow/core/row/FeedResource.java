@@ -1,0 +1,89 @@
+package dev.hedgerow.core.row;
+
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.api.RowEndpoints.FeedRequest;
+import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.route.ResponseFormats;
+import dev.hedgerow.core.route.Route;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.files.JsonRows;
+import dev.hedgerow.graph.Feed;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.store.Store;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Serves the change feed of a branch. */
+final class FeedResource {
+    private static final String READ_FEED = "read the feed";
+
+    private final Engine engine;
+    private final Authorizer authorizer;
+
+    FeedResource(Engine engine, Authorizer authorizer) {
+        this.engine = engine;
+        this.authorizer = authorizer;
+    }
+
+    Route route() {
+        return Route.of(RowEndpoints.FEED, this::feed);
+    }
+
+    /** The release is read before the page, so that it is never newer than the head. */
+    private record Page(Optional<String> release, Feed feed) {}
+
+    private History.Feed feed(Call call, FeedRequest request) {
+        Principal principal = call.principal();
+        String branch = Parameters.branch(request.on());
+        Feed.Position after =
+                request.page().after().map(Feed.Position::parse).orElse(Feed.Position.START);
+        Duration wait = Duration.ofMillis(request.waitMs());
+        Graph graph = authorizer.graph(principal, Privilege.READ, READ_FEED, request.graph());
+        Supplier<Page> read =
+                () ->
+                        new Page(
+                                engine.queries()
+                                        .releases()
+                                        .find(graph, branch)
+                                        .map(release -> release.commit().toString()),
+                                graph.feed(
+                                        branch, after, request.page().limit(), request.maxRows()));
+        Page page;
+        try (Store.Watch watch = graph.watch(branch)) {
+            page = engine.charged(principal.account(), read);
+            if (page.feed().parts().isEmpty() && wait.isPositive() && watch.await(wait)) {
+                page = engine.charged(principal.account(), read);
+            }
+        }
+        // The caller can have lost the graph during the wait.
+        Principal reader = wait.isPositive() ? call.reauthenticate() : principal;
+        Feed feed = page.feed();
+        return new History.Feed(
+                authorizer.entry(reader, Privilege.READ, READ_FEED, graph.id().value()).name(),
+                graph.id().value(),
+                branch,
+                feed.epoch(),
+                feed.head().toString(),
+                page.release(),
+                feed.parts().stream().map(FeedResource::delta).toList(),
+                feed.next().toString());
+    }
+
+    private static History.Delta delta(Feed.Part part) {
+        return new History.Delta(
+                part.commit().id().toString(),
+                ResponseFormats.time(part.commit().time()),
+                part.commit().actor(),
+                part.commit().message(),
+                part.migration().map(Feed.Migration::text),
+                part.migration().filter(Feed.Migration::needsSnapshot).isPresent(),
+                part.rows().stream().map(JsonRows::write).toList(),
+                part.isLast());
+    }
+}
