@@ -38,6 +38,21 @@ def test_deleted_graph_comes_back_until_it_is_purged(
     assert id not in [each.id for each in db.deleted_graphs()]
 
 
+def test_restore_in_place_needs_consent_to_undo_an_erasure(shop: hedgerow.Graph) -> None:
+    shop.load({"Customer": [{"id_": "gone"}]})
+    made = shop.back_up().wait().output["backup"]
+    shop.erase("Customer", "gone").wait()
+    id = shop.info().id
+
+    with pytest.raises(hedgerow.HedgerowError, match="older than the erasure"):
+        shop.restore_in_place()
+    report = shop.restore_in_place(allow_erased=True)
+
+    assert (report.backup, report.replaced) == (made, id)
+    assert "erasures" in [each.kind for each in report.omitted]
+    assert shop.query(COUNT).scalar() == 1
+
+
 def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> None:
     shop.hibernate().wait()
     assert shop.info().hibernated
@@ -50,6 +65,7 @@ def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> N
         assert client.check_cell_backup().wait().output["chunks"] > 0
         copy = client.restore_backup(shop.name, backup=made, name=shop.name + "-restored")
         assert copy.info().commit == shop.info().commit
+        assert copy.restored and "tokens" in [each.kind for each in copy.restored.omitted]
         with pytest.raises(hedgerow.NotFoundError, match="earlier time"):
             client.restore_backup(shop.name, at="2999-01-01T00:00:00Z", name="future")
         assert client.check_archive().problems == ()

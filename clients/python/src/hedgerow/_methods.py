@@ -61,7 +61,7 @@ def commit_str(self: models.Commit) -> str:
     # A commit of the history can have changed the schema without saying so here.
     is_unknown = self.schema or self.at is not None
     rows = "no row written" if is_unknown and not self.counts else counts_text(self.counts)
-    what = "; ".join([f"{self.branch} at {self.commit}: {rows}", *self.schema])
+    what = "; ".join([f"{self.branch} at {self.commit}: {rows}", *self.schema, *self.queries])
     return plain(f"preview, {what}" if self.preview else what)
 
 
@@ -70,7 +70,8 @@ def _commit_table(commit: models.Commit) -> _Table:
     if not rows:
         return (), rows, str(commit)
     what = [f"{commit.branch} at {commit.commit}", _time(commit.at), commit.actor, commit.message]
-    foot = ", ".join(filter(None, ["preview" if commit.preview else "", *what, *commit.schema]))
+    what += [*commit.schema, *commit.queries]
+    foot = ", ".join(filter(None, ["preview" if commit.preview else "", *what]))
     return ("type", "inserted", "updated", "deleted"), rows, foot
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import os
 import re
 import tempfile
@@ -29,7 +30,15 @@ from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundE
 from .fleet import Fleet
 from .graph import Graph, view
 from .memory import AgentTokens, Memory
-from .models import ArchivedBackup, ArchiveStatus, DeletedGraph, GraphInfo, Import, Token
+from .models import (
+    ArchivedBackup,
+    ArchiveStatus,
+    DeletedGraph,
+    GraphInfo,
+    Import,
+    RestoreReport,
+    Token,
+)
 from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
@@ -155,12 +164,20 @@ class Client:
         """Creates a graph from a backup, by default the newest. ``name`` gives it another name.
 
         With ``at``, it takes the first backup after that time, and returns ``main`` to that state.
+        ``restored`` of the result lists what the new graph lacks, such as the tokens of the
+        original. :meth:`Graph.restore_in_place` keeps those.
         """
         body = {"graph": graph, "name": name or graph} | ({"backup": backup} if backup else {})
         if at is not None:
             body["at"] = view(at)
         call = Call("POST", path("restores"), body=body, key=key or new_key())
-        return self.graph(self._transport.json(call)["name"])
+        return self._restored(self._transport.json(call))
+
+    def _restored(self, graph: Mapping[str, Any]) -> Graph:
+        report = build(RestoreReport, graph["restored"])
+        kinds = ", ".join(each.kind for each in report.omitted)
+        logging.getLogger("hedgerow").warning("Not carried over to %s: %s", graph["name"], kinds)
+        return Graph(self._transport, graph["name"], report)
 
     def undelete_graph(
         self, graph: str, *, name: str | None = None, key: str | None = None
@@ -326,11 +343,13 @@ class Client:
     def load_dump(
         self, name: str, file: str | os.PathLike[str], *, key: str | None = None
     ) -> Graph:
-        """Creates a graph from a file of :meth:`Graph.dump`. Needs the right to administer."""
+        """Creates a graph from a file of :meth:`Graph.dump`. Needs the right to administer.
+
+        ``restored`` of the result lists what a dump does not carry over.
+        """
         with Path(file).open("rb") as content:
             call = Call("PUT", path("graphs", name, "dump"), content=content, key=key or new_key())
-            self._transport.json(call)
-        return self.graph(name)
+            return self._restored(self._transport.json(call))
 
     @property
     def access(self) -> Access:

@@ -29,6 +29,7 @@ from .models import (
     NodeChange,
     Release,
     Resolution,
+    RestoreReport,
     Schema,
     SchemaPlan,
     Tag,
@@ -68,11 +69,18 @@ class Graph:
 
     Every method that writes makes one commit or changes nothing. It accepts a ``key``: a repeated
     call with the same key gets the first result. Without one, each call has its own key.
+
+    Attributes:
+        restored: What a restore did not carry over, if :meth:`Client.restore_backup` or
+            :meth:`Client.load_dump` returned this object.
     """
 
-    def __init__(self, transport: Transport, name: str) -> None:
+    def __init__(
+        self, transport: Transport, name: str, restored: RestoreReport | None = None
+    ) -> None:
         self._transport = transport
         self.name = name
+        self.restored = restored
 
     def __repr__(self) -> str:
         return f"Graph({self.name!r})"
@@ -524,7 +532,11 @@ class Graph:
         progress: bool | None = None,
         key: str | None = None,
     ) -> Commit:
-        """Gives the branch ``at`` the rows that it had at a commit, tag or time, as one commit."""
+        """Gives the branch ``at`` the rows that it had at a commit, tag or time, as one commit.
+
+        ``schema`` and ``queries`` of the result list the schema changes, checks and stored queries
+        that it undoes, also with ``preview``.
+        """
         body = {"at": view(to), "on": at, "ifHead": if_head, "message": message}
         if preview:
             return build(Commit, self._post("revert-to", _given(body | {"preview": True}), key))
@@ -810,6 +822,32 @@ class Graph:
         """Reads an archived backup of the graph completely, by default the newest."""
         body = _given({"backup": backup})
         return operation_of(self._transport, self._post("backup/check", body, key))
+
+    def restore_in_place(
+        self,
+        backup: str | None = None,
+        *,
+        at: datetime | str | None = None,
+        former_name: str | None = None,
+        allow_erased: bool = False,
+        key: str | None = None,
+    ) -> RestoreReport:
+        """Replaces the graph with one of its backups, atomically.
+
+        It gets a new id, and keeps its name, tokens, grants, protections, schedules and webhooks.
+        The earlier state becomes a deleted graph. Needs the right to administer all branches.
+
+        Args:
+            backup: Its id. Default: the newest, or the first after ``at``.
+            at: A time. ``main`` returns to its state at that time.
+            former_name: The name of the graph at the time of the backup.
+            allow_erased: Accept a backup that is older than an erasure, and so brings the erased
+                data back. Without it, that fails with the code ``precondition_failed``.
+        """
+        body = {"backup": backup, "formerName": former_name, "allowErased": allow_erased}
+        done = self._post("restore", _given(body | {"at": None if at is None else view(at)}), key)
+        self.name = done["name"]
+        return build(RestoreReport, done["restored"])
 
     def erase(self, type: str, *node_key: str | int, key: str | None = None) -> Operation:
         """Erases a node and its edges from all history and files. The output is a report."""

@@ -107,8 +107,12 @@ class Commit:
     preview: bool = False
     #: The changed rows, if the request asked for them
     diff: tuple[Change, ...] = ()
-    #: For a merge, and the preview of a revert, what changes in the schema
+    #: For a merge, a revert and its preview, what changes in the schema, including indexes and
+    #: constraints
     schema: tuple[str, ...] = ()
+    #: For a revert to an earlier state and its preview, what changes in the checks and stored
+    #: queries
+    queries: tuple[str, ...] = ()
 
     __repr__ = _methods.commit_repr
     __str__ = _methods.commit_str
@@ -644,6 +648,28 @@ class ArchivedBackup:
     id: str
     #: It has every commit before this time
     at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class RestoreOmission:
+    """Something that a restore did not carry over."""
+
+    #: Such as ``tokens`` or ``schedules``
+    kind: str
+    #: What is missing, and what to do about it
+    detail: str
+
+
+@dataclass(frozen=True, slots=True)
+class RestoreReport:
+    """The report of a restore."""
+
+    #: What the restore did not carry over
+    omitted: tuple[RestoreOmission, ...]
+    #: The id of the backup; absent for a dump
+    backup: str | None = None
+    #: After a restore in place, the id of the deleted graph that has the earlier state
+    replaced: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

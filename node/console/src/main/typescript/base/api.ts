@@ -1046,6 +1046,8 @@ export interface Graph {
     lastOperation?: Operation;
     /** Whether its rows are in the archive location, until the next request for them */
     hibernated: boolean;
+    /** Only in the response to a restore, or to the load of a dump */
+    restored?: RestoreReport;
 }
 
 /** A page of graphs. */
@@ -2049,7 +2051,7 @@ export interface PutTier {
 /** A request to post events to a URL. */
 export interface PutWebhook {
     url: string;
-    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "cell.unwritable" | "cell.unstable" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "review.opened" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
+    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "cell.unwritable" | "cell.unstable" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "graph.restored" | "review.opened" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
     /** Default: all graphs; `branch.committed` needs one */
     graph?: string;
     /** For `branch.committed`; default: `main` */
@@ -2286,6 +2288,36 @@ export interface RestoreBackup {
     at?: string;
     /** Of the new graph */
     name: string;
+}
+
+/** A request to replace a graph with one of its backups. */
+export interface RestoreInPlace {
+    /** Its id. Default: the newest, or the first after `at`. */
+    backup?: string;
+    /** A time, as in a view. A last commit returns `main` to its state at that time. */
+    at?: string;
+    /** The name of the graph at the time of the backup. Default: its current name. */
+    formerName?: string;
+    /** Whether to accept a backup that is older than an erasure, and thus brings the erased data back */
+    allowErased?: boolean;
+}
+
+/** Something that a restore did not carry over. */
+export interface RestoreOmission {
+    /** Such as `tokens` or `schedules` */
+    kind: string;
+    /** What is missing, and what to do about it */
+    detail: string;
+}
+
+/** The report of a restore. */
+export interface RestoreReport {
+    /** The id of the backup; absent for a dump */
+    backup?: string;
+    /** After a restore in place, the id of the deleted graph that has the earlier state */
+    replaced?: string;
+    /** What the restore did not carry over */
+    omitted: RestoreOmission[];
 }
 
 /** The new retention of a graph. */
@@ -3168,6 +3200,8 @@ export interface WriteResult {
     diff?: Change[];
     /** For a load, the number of rows read, also rows without a change */
     read?: number;
-    /** For a merge, and the preview of a revert, what changes in the schema */
+    /** For a merge, a revert and its preview, what changes in the schema, including indexes and constraints */
     schema?: string[];
+    /** For a revert to an earlier state and its preview, what changes in the checks and stored queries */
+    queries?: string[];
 }

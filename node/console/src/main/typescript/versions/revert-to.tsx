@@ -18,6 +18,7 @@ interface Preview {
     counts: Record<string, Counts>;
     diff: Change[];
     schema?: string[];
+    queries?: string[];
 }
 
 function RevertTo({
@@ -73,12 +74,13 @@ function RevertTo({
                 <h2>Revert {branch} to its state after this commit</h2>
                 <p className="muted">Later commits stay in the history. The revert is a commit too.</p>
                 <Loaded of={preview} lines={3}>
-                    {({ counts, diff, schema: steps }) => {
+                    {({ counts, diff, schema: steps, queries }) => {
                         const { inserted, updated, deleted } = totals(counts);
                         const changed = inserted + updated + deleted;
                         return (
                             <>
                                 {steps && <p>The earlier schema returns too: {steps.join("; ")}.</p>}
+                                {queries && <p>Checks and stored queries return too: {queries.join("; ")}.</p>}
                                 {schema && (
                                     <ChangeSection
                                         graph={graph}

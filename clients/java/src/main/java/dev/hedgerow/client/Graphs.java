@@ -248,6 +248,15 @@ public final class Graphs {
         return transport.call(ArchiveEndpoints.RESTORE_BACKUP, request);
     }
 
+    /**
+     * Replaces a graph with one of its backups, and keeps its tokens, protections and automation.
+     */
+    public Graph restoreInPlace(String graph, Graph.RestoreInPlace request) {
+        return transport.call(
+                ArchiveEndpoints.RESTORE_IN_PLACE,
+                new ArchiveEndpoints.RestoreInPlaceRequest(graph, request));
+    }
+
     /** Starts an incremental backup of the node's cell in the archive location. */
     public Operation backUpCell() {
         return transport.call(ArchiveEndpoints.BACK_UP_CELL, NoParameters.NONE);

@@ -60,8 +60,9 @@ public record Placement(
      * A prepared change. While it is open, the graph holds both names and cannot move.
      *
      * @param nonce recognizes a repeated request
+     * @param successor see {@link Intent}; it has no row until the change has committed
      */
-    public record Claim(long nonce, State state, String name) {}
+    public record Claim(long nonce, State state, String name, Optional<GraphId> successor) {}
 
     Placement with(State next, String nextName, Optional<Claim> open, long now) {
         return new Placement(
@@ -93,19 +94,25 @@ public record Placement(
                 Math.max(now, changed + 1));
     }
 
-    Placement withoutParent() {
+    /** The row of a new graph that takes the place of this one. */
+    Placement succeededBy(GraphId successor) {
         return new Placement(
-                graph,
+                successor,
                 tenant,
                 actor,
                 name,
-                Optional.empty(),
+                parent,
                 cell,
-                state,
-                epoch,
-                destination,
-                claim,
+                State.ACTIVE,
+                1,
+                Optional.empty(),
+                Optional.empty(),
                 changed);
+    }
+
+    Placement withParent(Optional<GraphId> next) {
+        return new Placement(
+                graph, tenant, actor, name, next, cell, state, epoch, destination, claim, changed);
     }
 
     void requireIn(int expected) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rows of placements: {@code (state, tenant, actor, name, parent, cell, epoch, destination, (nonce,
- * state, name), changed)}, with null for what is absent. Indexes and counters are functions of the
- * rows.
+ * state, name[, successor]), changed)}, with null for what is absent. Indexes and counters are
+ * functions of the rows.
  */
 final class PlacementRows {
     private PlacementRows() {}
@@ -142,10 +142,7 @@ final class PlacementRows {
                         row.cell(),
                         row.epoch(),
                         row.destination().orElse(null),
-                        row.claim()
-                                .map(claim ->
-                                        Tuple.of(claim.nonce(), claim.state().name(), claim.name()))
-                                .orElse(null),
+                        row.claim().map(PlacementRows::encode).orElse(null),
                         row.changed());
         return Tuple.record(fields);
     }
@@ -169,9 +166,17 @@ final class PlacementRows {
                 row.number(9));
     }
 
+    private static Tuple encode(Placement.Claim claim) {
+        Tuple row = Tuple.of(claim.nonce(), claim.state().name(), claim.name());
+        return claim.successor().map(id -> row.with(id.value())).orElse(row);
+    }
+
     private static Placement.Claim claim(Tuple row) {
         return new Placement.Claim(
-                row.number(0), Placement.State.valueOf(row.string(1)), row.string(2));
+                row.number(0),
+                Placement.State.valueOf(row.string(1)),
+                row.string(2),
+                row.size() > 3 ? Optional.of(new GraphId(row.string(3))) : Optional.empty());
     }
 
     static void checkQuota(Placements.Limits limits, Reader reader, Intent intent) {
@@ -189,13 +194,19 @@ final class PlacementRows {
                     "%s has created %d graphs, which is the limit (token-graphs): delete some first"
                             .formatted(Actors.person(intent.actor()), own));
         }
-        // they keep their slots, which other tenants need too
-        long deleted = Rows.counter(reader, Rows.SPACE.key("deleted-graphs", intent.tenant()));
-        if (intent.creation().isPresent() && deleted > limits.tenant()) {
+        if (intent.creation().isPresent()) {
+            checkDeleted(limits, reader, intent.tenant());
+        }
+    }
+
+    /** Deleted graphs keep their slots, which other tenants need too. */
+    static void checkDeleted(Placements.Limits limits, Reader reader, String tenant) {
+        long deleted = Rows.counter(reader, Rows.SPACE.key("deleted-graphs", tenant));
+        if (deleted > limits.tenant()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "The tenant %s has %d deleted graphs, which is more than tenant-graphs: purge some first"
-                            .formatted(intent.tenant(), deleted));
+                            .formatted(tenant, deleted));
         }
     }
 }

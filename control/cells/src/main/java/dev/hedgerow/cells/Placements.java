@@ -23,6 +23,7 @@ public final class Placements {
     private final Allocator allocator;
     private final Limits limits;
     private final Clock clock;
+    private volatile Successions successions = (_, _, _, _) -> {};
 
     /** The most graphs of a tenant, of those that one actor has created, and below one parent. */
     public record Limits(int tenant, int actor, int subgraphs) {}
@@ -163,7 +164,9 @@ public final class Placements {
                 row.with(
                         row.state(),
                         row.name(),
-                        Optional.of(new Placement.Claim(nonce, intent.state(), intent.name())),
+                        Optional.of(
+                                new Placement.Claim(
+                                        nonce, intent.state(), intent.name(), intent.successor())),
                         clock.millis()));
     }
 
@@ -224,7 +227,9 @@ public final class Placements {
         }
         row.requireAtRest();
         row.requireIn(cell);
-        if (!intent.state().isLive()) {
+        if (intent.successor().isPresent()) {
+            PlacementRows.checkDeleted(limits, tx.snapshot(), intent.tenant());
+        } else if (!intent.state().isLive()) {
             List<String> subgraphs =
                     family(tx, row.graph()).stream()
                             .skip(1)
@@ -247,7 +252,7 @@ public final class Placements {
                         allocator
                                 .only(tx.snapshot(), cells.require(tx, cell), Requirements.NONE)
                                 .require(intent.name()));
-                return row.withoutParent();
+                return row.withParent(Optional.empty());
             }
         }
         return row;
@@ -298,8 +303,33 @@ public final class Placements {
                             clock.millis()));
         }
 
-        return PlacementRows.put(
-                tx, row.with(claim.state(), claim.name(), Optional.empty(), clock.millis()));
+        Placement settled =
+                PlacementRows.put(
+                        tx,
+                        row.with(claim.state(), claim.name(), Optional.empty(), clock.millis()));
+        claim.successor().ifPresent(successor -> succeed(tx, settled, successor));
+        return settled;
+    }
+
+    /** The successor needs no free slot, so that a full or draining cell can restore a graph. */
+    private void succeed(Transaction tx, Placement replaced, GraphId successor) {
+        var _ = PlacementRows.put(tx, replaced.succeededBy(successor));
+        family(tx, replaced.graph()).stream()
+                .skip(1)
+                .forEach(each -> PlacementRows.put(tx, each.withParent(Optional.of(successor))));
+        successions.succeed(tx, replaced.tenant(), replaced.graph(), successor);
+    }
+
+    /** Updates other rows of the control cell that name a graph by its id. */
+    @FunctionalInterface
+    public interface Successions {
+        /** Joins the transaction that gives the name of a replaced graph to its successor. */
+        void succeed(Transaction tx, String tenant, GraphId replaced, GraphId successor);
+    }
+
+    /** Sets the listener, before the server accepts requests. */
+    public void onSuccessor(Successions listener) {
+        successions = listener;
     }
 
     /**
@@ -421,7 +451,7 @@ public final class Placements {
         // a freed subgraph has not followed its parent
         if (row.state() == State.FREED
                 && row.parent().filter(id -> !adopts(family(tx, id), copy.cell())).isPresent()) {
-            row = row.withoutParent();
+            row = row.withParent(Optional.empty());
         }
         long now = clock.millis();
         return PlacementRows.put(

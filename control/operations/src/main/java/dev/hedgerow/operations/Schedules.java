@@ -109,6 +109,29 @@ public final class Schedules {
         }
     }
 
+    /**
+     * Moves the schedules of a group to another one, with their state.
+     *
+     * @param request rewrites the JSON of each request
+     */
+    public void moveGroup(Transaction tx, String from, String to, UnaryOperator<String> request) {
+        for (Schedule each : group(tx, from)) {
+            Schedule.Job job = each.job();
+            ScheduleRows.delete(tx, each);
+            ScheduleRows.save(
+                    tx,
+                    new Schedule(
+                            to + each.name().substring(from.length()),
+                            new Schedule.Job(
+                                    job.kind(),
+                                    job.version(),
+                                    request.apply(job.request()),
+                                    job.origin()),
+                            each.plan(),
+                            each.course()));
+        }
+    }
+
     public void pauseGroup(Transaction tx, String group) {
         group(tx, group)
                 .forEach(each -> ScheduleRows.save(tx, each.with(each.course().paused(true))));

@@ -105,12 +105,24 @@ public interface ArchiveEndpoints {
 
     /**
      * Creates a graph in this server's cell from a backup. It has a new id, and the same commit
-     * ids.
+     * ids. {@code restored} lists what it lacks, such as the tokens of the original.
      */
     Endpoint<Graph.RestoreBackup, Graph> RESTORE_BACKUP =
             Endpoint.post("/v1/restores", Graph.RestoreBackup.class, Graph.class)
                     .withStatus(201)
                     .at(Site.NODE);
+
+    /**
+     * Replaces a graph with one of its backups, atomically. It gets a new id, and keeps its name
+     * and its current tokens, grants, protections, retention, schedules and webhooks. The earlier
+     * state becomes a deleted graph without tokens. This needs the right to administer all
+     * branches. A backup that is older than an erasure fails with {@code precondition_failed},
+     * unless the request allows it.
+     */
+    Endpoint<RestoreInPlaceRequest, Graph> RESTORE_IN_PLACE =
+            Endpoint.post("/v1/graphs/{graph}/restore", RestoreInPlaceRequest.class, Graph.class);
+
+    record RestoreInPlaceRequest(String graph, Graph.RestoreInPlace body) {}
 
     /**
      * Reads the index of each hibernated graph of this server's cell, and the newest manifest of

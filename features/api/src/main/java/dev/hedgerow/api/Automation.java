@@ -88,6 +88,7 @@ public final class Automation {
                                 "disk.low",
                                 "fleet.differs",
                                 "graph.stale",
+                                "graph.restored",
                                 "review.opened",
                                 "review.returned",
                                 "review.trimmed",

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param commit the head of the default branch
  * @param counts the number of nodes or edges by type
  * @param hibernated whether its rows are in the archive location, until the next request for them
+ * @param restored only in the response to a restore, or to the load of a dump
  */
 public record Graph(
         String id,
@@ -27,7 +28,46 @@ public record Graph(
         Map<String, Long> counts,
         Optional<Freshness> freshness,
         Optional<Operation> lastOperation,
-        boolean hibernated) {
+        boolean hibernated,
+        Optional<Restored> restored) {
+    /** The same graph as the result of a restore. */
+    public Graph with(Restored report) {
+        return new Graph(
+                id,
+                name,
+                tenant,
+                createdAt,
+                schemaVersion,
+                branch,
+                commit,
+                counts,
+                freshness,
+                lastOperation,
+                hibernated,
+                Optional.of(report));
+    }
+
+    /**
+     * The report of a restore.
+     *
+     * @param backup the id of the backup; absent for a dump
+     * @param replaced after a restore in place, the id of the deleted graph that has the earlier
+     *     state
+     * @param omitted what the restore did not carry over
+     */
+    @SchemaName("RestoreReport")
+    public record Restored(
+            Optional<String> backup, Optional<String> replaced, List<Omission> omitted) {}
+
+    /**
+     * Something that a restore did not carry over.
+     *
+     * @param kind such as {@code tokens} or {@code schedules}
+     * @param detail what is missing, and what to do about it
+     */
+    @SchemaName("RestoreOmission")
+    public record Omission(String kind, String detail) {}
+
     /**
      * A page of graphs.
      *
@@ -182,4 +222,19 @@ public record Graph(
             Optional<String> backup,
             Optional<String> at,
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name) {}
+
+    /**
+     * A request to replace a graph with one of its backups.
+     *
+     * @param backup its id. Default: the newest, or the first after {@code at}.
+     * @param at a time, as in a view. A last commit returns {@code main} to its state at that time.
+     * @param formerName the name of the graph at the time of the backup. Default: its current name.
+     * @param allowErased whether to accept a backup that is older than an erasure, and thus brings
+     *     the erased data back
+     */
+    public record RestoreInPlace(
+            Optional<String> backup,
+            Optional<String> at,
+            Optional<String> formerName,
+            Optional<Boolean> allowErased) {}
 }

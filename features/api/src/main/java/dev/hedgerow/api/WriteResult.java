@@ -12,7 +12,10 @@ import java.util.Optional;
  * @param preview whether this is a preview. {@code commit} is then the head.
  * @param diff the changed rows, if the request asked for them
  * @param read for a load, the number of rows read, also rows without a change
- * @param schema for a merge, and the preview of a revert, what changes in the schema
+ * @param schema for a merge, a revert and its preview, what changes in the schema, including
+ *     indexes and constraints
+ * @param queries for a revert to an earlier state and its preview, what changes in the checks and
+ *     stored queries
  */
 public record WriteResult(
         String graph,
@@ -23,7 +26,8 @@ public record WriteResult(
         Optional<Boolean> preview,
         Optional<List<History.Change>> diff,
         Optional<Long> read,
-        Optional<List<String>> schema) {
+        Optional<List<String>> schema,
+        Optional<List<String>> queries) {
     /** The same result with the steps of a schema change, if there are any. */
     public WriteResult with(List<String> steps) {
         return new WriteResult(
@@ -35,7 +39,23 @@ public record WriteResult(
                 preview,
                 diff,
                 read,
-                Optional.of(steps).filter(all -> !all.isEmpty()));
+                Optional.of(steps).filter(all -> !all.isEmpty()),
+                queries);
+    }
+
+    /** The same result with the changes of checks and stored queries, if there are any. */
+    public WriteResult withQueries(List<String> changes) {
+        return new WriteResult(
+                graph,
+                branch,
+                commit,
+                counts,
+                replayed,
+                preview,
+                diff,
+                read,
+                schema,
+                Optional.of(changes).filter(all -> !all.isEmpty()));
     }
 
     /** The result of a commit. */
@@ -54,6 +74,7 @@ public record WriteResult(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -67,11 +88,21 @@ public record WriteResult(
                 preview,
                 Optional.of(changes),
                 read,
-                schema);
+                schema,
+                queries);
     }
 
     public WriteResult withRead(long rows) {
         return new WriteResult(
-                graph, branch, commit, counts, replayed, preview, diff, Optional.of(rows), schema);
+                graph,
+                branch,
+                commit,
+                counts,
+                replayed,
+                preview,
+                diff,
+                Optional.of(rows),
+                schema,
+                queries);
     }
 }

@@ -17,17 +17,11 @@ import dev.hedgerow.core.operation.OperationResource;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.egress.Egress;
-import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.kernel.HedgerowException;
-import java.io.InputStream;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Hibernates graphs, backs graphs and cells up to the archive location, and brings them back. */
+/** Hibernates and wakes graphs, and backs graphs and cells up to the archive location. */
 final class ArchiveResource {
     private static final String BACK_UP_GRAPH = "back up a graph";
     private static final String CHECK_BACKUP = "check a backup";
@@ -36,7 +30,6 @@ final class ArchiveResource {
     private static final String BACK_UP_CELL = "back up a cell";
     private static final String CHECK_BACKUP_CELL = "check a backup of a cell";
     private static final String CHECK_ARCHIVE = "check the archive";
-    private static final String RESTORE_BACKUP = "restore a backup";
 
     private final Core core;
     private final Authorizer authorizer;
@@ -103,12 +96,7 @@ final class ArchiveResource {
                         .needs(Privilege.ADMINISTER, CHECK_BACKUP_CELL),
                 Route.of(ArchiveEndpoints.LIST_BACKUPS, this::backups),
                 Route.of(ArchiveEndpoints.CHECK_ARCHIVE, (call, _) -> checkArchive(call))
-                        .needs(Privilege.ADMINISTER, CHECK_ARCHIVE),
-                Route.of(ArchiveEndpoints.RESTORE_BACKUP, this::restore)
-                        .needs(Privilege.ADMINISTER, RESTORE_BACKUP)
-                        .announced(
-                                Graph.RestoreBackup.class,
-                                request -> "%s as %s".formatted(request.graph(), request.name())));
+                        .needs(Privilege.ADMINISTER, CHECK_ARCHIVE));
     }
 
     /** Returns the id of a graph that the caller may write to the archive location. */
@@ -197,33 +185,5 @@ final class ArchiveResource {
     private NodeStatus.Archive checkArchive(Call call) {
         authorizer.checkOperator(call.principal(), Privilege.ADMINISTER, CHECK_ARCHIVE);
         return ArchiveInspection.of(core);
-    }
-
-    /** Creates a graph in this cell from a backup. */
-    private Graph restore(Call call, Graph.RestoreBackup request) {
-        Principal principal = call.principal();
-        authorizer.checkTenant(principal, Privilege.ADMINISTER, RESTORE_BACKUP);
-        var series = BackupSeries.ofGraph(archive, principal.tenant(), request.graph());
-        Optional<Instant> time = request.at().map(ArchiveResource::time);
-        String backup =
-                time.map(each -> series.requireAfter(request.backup(), each))
-                        .orElseGet(() -> series.require(request.backup()));
-        InputStream dump = GraphBackup.read(series, backup);
-        return GraphViews.graph(
-                time.isPresent()
-                        ? new TimedRestore(core, principal, request.name(), time.get())
-                                .load(dump, call.key())
-                        : graphs.loadDump(principal, request.name(), dump, call.key()));
-    }
-
-    private static Instant time(String text) {
-        if (ViewAddress.parse(text) instanceof ViewAddress.AtTime(String branch, Instant time)
-                && branch.equals(Branch.MAIN)) {
-            return time;
-        }
-        throw HedgerowException.of(
-                Failure.INVALID_REQUEST,
-                "'%.100s' is not a time: expected one such as 2026-01-31T12:00:00Z"
-                        .formatted(text));
     }
 }

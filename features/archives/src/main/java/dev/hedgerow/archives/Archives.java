@@ -68,7 +68,10 @@ public final class Archives implements Feature {
 
         routes =
                 Feature.join(
-                        Stream.of(archives.routes(), new ExportResource(core, export).routes()));
+                        Stream.of(
+                                archives.routes(),
+                                new RestoreResource(core).routes(),
+                                new ExportResource(core, export).routes()));
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -139,8 +140,13 @@ record BackupSeries(Egress.Archive archive, String directory) {
 
     /** The same among the backups of an owner. */
     String require(Optional<String> backup, Optional<String> owner) {
+        return requireAmong(backup, each -> owner.map(owner(each)::equals).orElse(true));
+    }
+
+    /** The same among the backups whose ids a predicate accepts. */
+    String requireAmong(Optional<String> backup, Predicate<String> isEligible) {
         return list().stream()
-                .filter(each -> owner.map(owner(each)::equals).orElse(true))
+                .filter(isEligible)
                 .filter(each -> backup.map(each::equals).orElse(true))
                 .findFirst()
                 .orElseThrow(() ->
@@ -177,8 +183,8 @@ record BackupSeries(Egress.Archive archive, String directory) {
     }
 
     /** The oldest backup that has all commits up to a time, or checks that the given one has. */
-    String requireAfter(Optional<String> backup, Instant time) {
-        String newest = require(backup);
+    String requireAfter(Optional<String> backup, Instant time, Predicate<String> isEligible) {
+        String newest = requireAmong(backup, isEligible);
         if (!time(newest).isAfter(time)) {
             throw HedgerowException.of(
                     Failure.NOT_FOUND,
@@ -190,6 +196,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
         }
         Map<Boolean, List<String>> isLater =
                 list().stream()
+                        .filter(isEligible)
                         .collect(Collectors.partitioningBy(each -> time(each).isAfter(time)));
         String after = isLater.getOrDefault(true, List.of(newest)).getLast();
         isLater.getOrDefault(false, List.of()).stream()

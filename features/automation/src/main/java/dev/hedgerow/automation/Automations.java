@@ -50,7 +50,10 @@ public final class Automations implements Feature {
         return List.of(
                 new SchedulePart(new Schedules(core.operations())),
                 new WebhookPart(
-                        core.operations(), core.egress().secrets(), core.egress().webhookHosts()));
+                        core.operations(),
+                        events,
+                        core.egress().secrets(),
+                        core.egress().webhookHosts()));
     }
 
     @Override

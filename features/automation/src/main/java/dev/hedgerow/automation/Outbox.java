@@ -88,7 +88,7 @@ final class Outbox implements Events {
             EventType type,
             Map<String, String> data) {
         for (Webhook webhook : Webhook.all(tx, tenant)) {
-            if (webhook.events().contains(type)
+            if (webhook.receives(type)
                     && (webhook.graph().isEmpty()
                             || webhook.graph().equals(graph.map(entry -> entry.id().value())))) {
                 unlessFull(webhook.name(), type, () -> send(tx, webhook, graph, type.word(), data));

@@ -11,6 +11,8 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The schedules of a graph. Deleting it pauses them. */
 record SchedulePart(Schedules schedules) implements GraphPart, GraphPart.State {
@@ -27,6 +29,21 @@ record SchedulePart(Schedules schedules) implements GraphPart, GraphPart.State {
     @Override
     public void deleted(Transaction tx, GraphId graph) {
         schedules.pauseGroup(tx, graph.value());
+    }
+
+    /** The request of every action names its graph in the field {@code graph}. */
+    @Override
+    public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        schedules.moveGroup(
+                tx,
+                graph.id().value(),
+                successor.value(),
+                json ->
+                        JsonMapper.shared()
+                                .readValue(json, ObjectNode.class)
+                                .put("graph", successor.value())
+                                .toString());
+        return List.of();
     }
 
     @Override

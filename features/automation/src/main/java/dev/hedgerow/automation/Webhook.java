@@ -2,6 +2,7 @@ package dev.hedgerow.automation;
 
 import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -82,6 +83,27 @@ record Webhook(
                 cipher.apply(sealedKey),
                 events,
                 graph,
+                branch);
+    }
+
+    /** Whoever follows commits must also learn that a restore has lost some. */
+    boolean receives(EventType type) {
+        return events.contains(type)
+                || (type == EventType.GRAPH_RESTORED
+                        && events.contains(EventType.BRANCH_COMMITTED));
+    }
+
+    /** The same webhook for another graph. */
+    Webhook of(GraphId other) {
+        return new Webhook(
+                id,
+                tenant,
+                name,
+                origin,
+                sealedUrl,
+                sealedKey,
+                events,
+                Optional.of(other.value()),
                 branch);
     }
 

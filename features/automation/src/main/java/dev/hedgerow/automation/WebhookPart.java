@@ -1,5 +1,6 @@
 package dev.hedgerow.automation;
 
+import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.Secrets;
@@ -16,13 +17,14 @@ import dev.hedgerow.store.Tuple;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The webhooks that are limited to a graph. Their state is {@code ((webhook, announced commit)…)}.
  */
-record WebhookPart(Operations operations, Secrets secrets, AllowedHosts hosts)
+record WebhookPart(Operations operations, Outbox events, Secrets secrets, AllowedHosts hosts)
         implements GraphPart, GraphPart.State, GraphPart.Needs {
     @Override
     public String name() {
@@ -37,6 +39,25 @@ record WebhookPart(Operations operations, Secrets secrets, AllowedHosts hosts)
     private static Stream<Webhook> webhooks(Reader reader, CatalogEntry graph) {
         return Webhook.all(reader, graph.tenant()).stream()
                 .filter(each -> each.graph().equals(Optional.of(graph.id().value())));
+    }
+
+    /**
+     * The cursor stays. If the restore has lost that commit, the next event names it as {@code
+     * previous}, so a receiver that ignores {@code graph.restored} still cannot read on.
+     */
+    @Override
+    public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        webhooks(tx, graph).forEach(each -> each.of(successor).put(tx, each.announced(tx)));
+        var restored =
+                new CatalogEntry(
+                        successor, graph.tenant(), graph.name(), graph.created(), graph.actor());
+        events.emit(
+                tx,
+                graph.tenant(),
+                Optional.of(restored),
+                EventType.GRAPH_RESTORED,
+                Map.of("replaced", graph.id().value()));
+        return List.of();
     }
 
     @Override

@@ -99,6 +99,7 @@ public final class Core {
         var audit = new AuditLog(store, auditsReads);
         accessTokens =
                 new AccessTokens(store, engine.cells().link(), registryGrace, audit, environment);
+        engine.cells().placements().onSuccessor(AccessTokens::transfer);
         authorizer =
                 new Authorizer(
                         store, engine.graphs(), sizes, audit, accessTokens, this::registered);

@@ -19,12 +19,9 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the outcomes and conflicts of merges to records of the API. */
@@ -78,29 +75,14 @@ final class ConflictViews {
         String graph = open.entry().name();
         return switch (outcome) {
             case MergeOutcome.Merged(CommitTimestamp commit, Counts counts, boolean replayed, _) ->
-                    written(graph, into, commit, counts, replayed).with(steps(open, into, commit));
+                    written(graph, into, commit, counts, replayed)
+                            .with(RowViews.schemaSteps(open, into, commit));
             case MergeOutcome.UpToDate(CommitTimestamp head) ->
                     written(graph, into, head, Counts.NONE, false);
             case MergeOutcome.Conflicts conflicts -> throw refused(conflicts);
             case MergeOutcome.Rejected rejected -> throw rejected.failure();
             case MergeOutcome.HeadMoved moved -> throw moved.failure();
         };
-    }
-
-    /** A merge that writes no row can still change all of them by its schema. */
-    private static List<String> steps(Graph graph, String branch, CommitTimestamp merge) {
-        List<Commit> last =
-                graph.findBranch(branch).isEmpty()
-                        ? List.of()
-                        : graph.log(branch, Optional.of(merge.next()), 2);
-        return last.size() < 2 || last.getFirst().schemaVersion() == last.getLast().schemaVersion()
-                ? List.of()
-                : Schemas.compare(
-                                graph.schema(last.getLast().schemaVersion()),
-                                graph.schema(last.getFirst().schemaVersion()))
-                        .stream()
-                        .map(step -> ValueTexts.visible(step.toString()))
-                        .toList();
     }
 
     private static HedgerowException refused(MergeOutcome.Conflicts conflicts) {

@@ -114,6 +114,32 @@ final class ReviewNotes {
         tx.stream(unread(graph, branch)).forEach(row -> tx.delete(row.key()));
     }
 
+    /**
+     * Replaces the rules for automatic merges of a restored graph, and their hourly usage, with the
+     * current ones. A rule is a right to merge, so a backup must not revive one. Holds are added.
+     *
+     * @param exists whether the restored graph has a branch
+     * @return the branches with a rule that it lacks
+     */
+    static List<String> inherit(
+            Transaction tx, GraphId replaced, GraphId restored, Predicate<String> exists) {
+        for (String kind : List.of(RULE, USAGE)) {
+            tx.stream(keys(kind, restored)).forEach(row -> tx.delete(row.key()));
+        }
+        var lost = new ArrayList<String>();
+        for (String kind : List.of(RULE, USAGE, HELD)) {
+            for (Reader.Entry row : tx.stream(keys(kind, replaced))) {
+                String branch = row.key().tuple().string(2);
+                if (exists.test(branch)) {
+                    tx.put(SERVICE.key(kind, restored.value(), branch), row.value());
+                } else if (kind.equals(RULE)) {
+                    lost.add(branch);
+                }
+            }
+        }
+        return lost;
+    }
+
     static KeyRange unread(GraphId graph, String branch) {
         return KeyRange.below(SERVICE, Tuple.of(UNREAD, graph.value(), branch));
     }

@@ -8,6 +8,7 @@ import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -54,6 +55,32 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
     @Override
     public void deleted(Transaction tx, GraphId graph) {
         indexes.forget(graph);
+    }
+
+    @Override
+    public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        Graph restored =
+                core.graphs()
+                        .peek(
+                                new CatalogEntry(
+                                        successor,
+                                        graph.tenant(),
+                                        graph.name(),
+                                        graph.created(),
+                                        graph.actor()));
+        List<String> lost =
+                ReviewNotes.inherit(
+                        tx,
+                        graph.id(),
+                        successor,
+                        branch -> restored.findBranch(tx, branch).isPresent());
+        return lost.isEmpty()
+                ? List.of()
+                : List.of(
+                        new Omission(
+                                "merge rules",
+                                "The backup lacks the branches %s, which had rules for automatic merges"
+                                        .formatted(String.join(", ", lost))));
     }
 
     @Override

@@ -52,6 +52,20 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Ne
         var _ = SourceStore.remove(tx, graph);
     }
 
+    /** Its checkpoint describes rows that the restored graph need not have. */
+    @Override
+    public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        return SourceStore.SETTINGS
+                .find(tx, graph.id().value())
+                .map(each ->
+                        new Omission(
+                                "source",
+                                "The graph no longer follows %s: add the source again"
+                                        .formatted(each.address())))
+                .stream()
+                .toList();
+    }
+
     @Override
     public void remove(Transaction tx, CatalogEntry graph) {
         SourceStore.deleteRows(tx, graph.id().value());

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.branch.RangeCleaner;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -197,6 +198,17 @@ public final class DeletedGraphs {
                 .filter(each -> !each.isDeleted() || find(reader, each.entry()).isPresent());
     }
 
+    /**
+     * The {@linkplain Transaction#stamp snapshot} of the transaction that deleted a graph here,
+     * which identifies that deletion. Empty if the graph exists, has moved away or is unknown.
+     */
+    public Optional<CommitTimestamp> deletion(Reader reader, GraphId id) {
+        return reader.get(Graphs.graphKey(id))
+                .map(Entry::tuple)
+                .filter(row -> row.size() <= Graphs.CELL && !row.isNull(4))
+                .map(row -> row.stamp(4));
+    }
+
     /** Whether the graph exists or was deleted here, and has not moved away. */
     public boolean isOwned(Reader reader, GraphId id) {
         return reader.get(Graphs.graphKey(id))
@@ -209,7 +221,14 @@ public final class DeletedGraphs {
         CatalogEntry entry = graphs.entry(tx, id);
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(GraphKeys.released(entry.tenant(), entry.name()), Tuple.of(id.value()));
-        tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())).with(cell));
+        retain(tx, entry, cell);
+    }
+
+    /** Records a graph of another cell whose rows this one has, as {@link #release} leaves it. */
+    public void retain(Transaction tx, CatalogEntry entry, int cell) {
+        tx.put(
+                Graphs.graphKey(entry.id()),
+                Graphs.encode(entry, Optional.of(tx.stamp())).with(cell));
     }
 
     /** Adds a graph whose rows have come from another cell. */

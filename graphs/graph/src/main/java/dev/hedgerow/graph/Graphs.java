@@ -186,6 +186,11 @@ public final class Graphs {
             this.rows = rows;
         }
 
+        /** The id that the graph will have. */
+        public GraphId id() {
+            return rows.id();
+        }
+
         @Override
         public void close() {
             rows.close();
@@ -417,6 +422,11 @@ public final class Graphs {
     /** The {@linkplain Commit.Lineage#epoch epoch} of a graph at the reader's timestamp. */
     public static long epoch(Reader reader, GraphId id) {
         return ErasedRows.epoch(reader, id);
+    }
+
+    /** The commit that last changed the {@link #epoch}; empty if none has. */
+    public static Optional<CommitTimestamp> epochChanged(Reader reader, GraphId id) {
+        return ErasedRows.epochChanged(reader, id);
     }
 
     /** The directory for files that do not outlive the process. */

@@ -136,7 +136,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
         Backup backup =
                 RestoredDataFolder.restore(
                         restore.source(), restore.data(), restore.revokesTokens());
-        return "Restored %,d bytes up to %s into %s%n%s%s"
+        return "Restored %,d bytes up to %s into %s%nNot carried over: later commits, erasures, tokens, revocations and other changes, and the server's settings.%n%s%s"
                 .formatted(
                         backup.bytes(),
                         backup.stamp().instant(),

@@ -5,6 +5,7 @@ import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.command.RestoreText;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -112,7 +114,7 @@ public final class BackupCommands {
             description = {
                 "Create a data directory from a backup, or a graph from the archive",
                 "--data DIR names a new or empty directory. Then run 'hedgerow up --data DIR'.",
-                "With --graph, a running server creates the graph."
+                "With --graph, a running server creates the graph, or replaces it with --in-place."
             })
     int restore(
             @Parameters(
@@ -125,35 +127,80 @@ public final class BackupCommands {
                             names = "--revoke-tokens",
                             description = "End all tokens and access keys of the backup")
                     boolean revokesTokens,
-            @Option(
-                            names = "--graph",
-                            paramLabel = "NAME",
-                            description = "Restore only the graph that had this name")
-                    Optional<String> graph,
-            @Option(
-                            names = "--as",
-                            paramLabel = "NAME",
-                            description = "Another name for the new graph")
-                    Optional<String> name,
-            @Option(
-                            names = "--at",
-                            paramLabel = "TIME",
-                            description =
-                                    "With --graph: return main to its state at this time, from the first backup after it")
-                    Optional<String> at) {
-        if (graph.isEmpty() && at.isPresent()) {
-            throw UsageErrors.of("--at needs --graph");
-        }
-        if (graph.isEmpty()) {
+            @Mixin GraphRestore options) {
+        if (options.graph.isEmpty()) {
+            if (options.at.isPresent()
+                    || options.name.isPresent()
+                    || options.inPlace
+                    || options.allowsErased) {
+                throw UsageErrors.of("--as, --at, --in-place and --allow-erased need --graph");
+            }
             return LauncherCommands.needsLauncher("backup restore");
         }
         if (revokesTokens) {
             throw UsageErrors.of("The backup of a graph has no tokens: leave out --revoke-tokens");
         }
-        var request = new Graph.RestoreBackup(graph.get(), backup, at, name.orElse(graph.get()));
+        if (options.allowsErased && !options.inPlace) {
+            throw UsageErrors.of("--allow-erased needs --in-place");
+        }
+        String graph = options.graph.get();
+        String name = options.name.orElse(graph);
+        var graphs = session.node().graphs();
         return session.answer(
-                session.node().graphs().restoreBackup(request),
-                made -> session.print("Restored %s at %s".formatted(made.name(), made.commit())));
+                options.inPlace
+                        ? graphs.restoreInPlace(
+                                name,
+                                new Graph.RestoreInPlace(
+                                        backup,
+                                        options.at,
+                                        options.name.map(_ -> graph),
+                                        Optional.of(options.allowsErased)))
+                        : graphs.restoreBackup(
+                                new Graph.RestoreBackup(graph, backup, options.at, name)),
+                made -> {
+                    session.print(
+                            "Restored %s%s at %s"
+                                    .formatted(
+                                            made.name(),
+                                            options.inPlace ? " in place" : "",
+                                            made.commit()));
+                    RestoreText.print(session, made);
+                });
+    }
+
+    /** The options of {@code backup restore --graph}. */
+    static final class GraphRestore {
+        @Option(
+                names = "--graph",
+                paramLabel = "NAME",
+                description = "Restore only the graph that had this name")
+        Optional<String> graph = Optional.empty();
+
+        @Option(
+                names = "--as",
+                paramLabel = "NAME",
+                description =
+                        "Another name for the new graph. With --in-place: the current name of a renamed graph")
+        Optional<String> name = Optional.empty();
+
+        @Option(
+                names = "--at",
+                paramLabel = "TIME",
+                description =
+                        "With --graph: return main to its state at this time, from the first backup after it")
+        Optional<String> at = Optional.empty();
+
+        @Option(
+                names = "--in-place",
+                description =
+                        "Replace the existing graph, and keep its tokens, protections, schedules and webhooks")
+        boolean inPlace;
+
+        @Option(
+                names = "--allow-erased",
+                description =
+                        "With --in-place: accept a backup that has data which was erased later")
+        boolean allowsErased;
     }
 
     @Command(

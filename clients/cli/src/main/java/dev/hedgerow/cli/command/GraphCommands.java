@@ -367,16 +367,18 @@ public final class GraphCommands implements PlainCommand.Group {
             throws IOException {
         return session.answer(
                 session.node().graph(name).loadDump(file),
-                g ->
-                        session.print(
-                                "Loaded %s as %s (%s), %s at %s: %s"
-                                        .formatted(
-                                                file,
-                                                g.name(),
-                                                g.id(),
-                                                g.branch(),
-                                                g.commit(),
-                                                CellFormat.totals(g.counts()))));
+                g -> {
+                    session.print(
+                            "Loaded %s as %s (%s), %s at %s: %s"
+                                    .formatted(
+                                            file,
+                                            g.name(),
+                                            g.id(),
+                                            g.branch(),
+                                            g.commit(),
+                                            CellFormat.totals(g.counts())));
+                    RestoreText.print(session, g);
+                });
     }
 
     @Command(name = "rename", description = "Rename a graph while reads and writes continue")

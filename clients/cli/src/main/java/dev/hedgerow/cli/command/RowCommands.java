@@ -172,6 +172,7 @@ public final class RowCommands {
     void printWritten(String verb, WriteResult writeResult, boolean preview) {
         if (preview) {
             writeResult.schema().orElse(List.of()).forEach(step -> session.print("Would " + step));
+            writeResult.queries().orElse(List.of()).forEach(step -> session.print("Would " + step));
             session.print("Would write: " + CellFormat.changes(writeResult.counts()));
             listed(writeResult.diff().orElse(List.of()), writeResult.counts());
         } else {
@@ -346,7 +347,7 @@ public final class RowCommands {
     }
 
     private void written(String verb, WriteResult writeResult) {
-        if (writeResult.counts().isEmpty()) {
+        if (writeResult.counts().isEmpty() && writeResult.schema().isEmpty()) {
             session.print(
                     "Nothing changed: %s@%s stays at %s"
                             .formatted(
@@ -359,11 +360,18 @@ public final class RowCommands {
                 "%s %s in 1 commit: %s@%s at %s%s"
                         .formatted(
                                 verb,
-                                CellFormat.counts(writeResult.counts()),
+                                writeResult.counts().isEmpty()
+                                        ? "the schema"
+                                        : CellFormat.counts(writeResult.counts()),
                                 writeResult.graph(),
                                 writeResult.branch(),
                                 writeResult.commit(),
                                 writeResult.replayed() ? " (done before with this key)" : ""));
+        writeResult.schema().orElse(List.of()).forEach(step -> session.print("  schema: " + step));
+        writeResult
+                .queries()
+                .orElse(List.of())
+                .forEach(step -> session.print("  queries: " + step));
     }
 
     @Command(name = "show", description = "Show a node of a graph by its key")

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Reader;
@@ -136,6 +137,17 @@ public final class Copies {
         return KeyRange.below(SERVICE, Tuple.of("copy", graph.value()));
     }
 
+    /** The copies of a replaced graph have the data of its successor too. */
+    static void inherit(Transaction tx, GraphId replaced, GraphId successor) {
+        for (Reader.Entry row : tx.stream(keys(replaced))) {
+            Tuple key = Tuple.of("copy", successor.value()).with(row.key().tuple().from(2));
+            // the second field is the time of a record that was inherited
+            tx.put(
+                    Key.of(SERVICE, key),
+                    row.tuple().size() > 1 ? row.tuple() : row.tuple().with(row.stamp()));
+        }
+    }
+
     public static void recordExport(Transaction tx, GraphId source, String location) {
         record(tx, source, EXPORT, "written to " + location);
     }
@@ -161,7 +173,11 @@ public final class Copies {
                         "%s at %s"
                                 .formatted(
                                         row.tuple().string(0),
-                                        row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
+                                        (row.tuple().size() > 1
+                                                        ? row.tuple().stamp(1)
+                                                        : row.stamp())
+                                                .instant()
+                                                .truncatedTo(ChronoUnit.SECONDS)));
     }
 
     /**

@@ -52,6 +52,7 @@ public final class Engine {
     private final Erase erase;
     private final RemoveGraph removeGraph;
     private final GraphDeletion deletion;
+    private final GraphReplacement replacement;
     private final CompactGraph compaction;
     private final FillIndexes fillIndexes;
     private final ApplySchema applySchema;
@@ -81,7 +82,8 @@ public final class Engine {
                         new CypherExpressions(machine));
         queries = new Queries(store, graphs, operations, settings, machine);
         parts = new GraphParts(store);
-        erase = new Erase(store, graphs, operations, queries, parts);
+        replacement = new GraphReplacement(this, cells.link());
+        erase = new Erase(store, graphs, operations, queries, parts, replacement::purge);
         removeGraph = new RemoveGraph(this);
         deletion = new GraphDeletion(this, removeGraph, erase);
         compaction = new CompactGraph(store, graphs);
@@ -160,6 +162,10 @@ public final class Engine {
 
     public GraphDeletion deletion() {
         return deletion;
+    }
+
+    public GraphReplacement replacement() {
+        return replacement;
     }
 
     public CompactGraph compaction() {

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,9 +62,19 @@ public final class Erase implements OperationType<Erase.Request> {
     private final Queries queries;
     private final Copies copies;
     private final GraphParts parts;
+    private final BiFunction<GraphId, Steps, GraphReplacement.Purged> replaced;
 
-    public Erase(
-            Store store, Graphs graphs, Operations operations, Queries queries, GraphParts parts) {
+    /**
+     * @param replaced see {@link GraphReplacement#purge}
+     */
+    Erase(
+            Store store,
+            Graphs graphs,
+            Operations operations,
+            Queries queries,
+            GraphParts parts,
+            BiFunction<GraphId, Steps, GraphReplacement.Purged> replaced) {
+        this.replaced = replaced;
         this.parts = parts;
         this.store = store;
         this.graphs = graphs;
@@ -186,22 +197,33 @@ public final class Erase implements OperationType<Erase.Request> {
                     .lines()
                     .forEach(note -> remaining.add(new Copy("commits", note)));
         }
+        // after the checks, because an erasure that is rejected must destroy nothing
+        GraphReplacement.Purged purged = replaced.apply(graph, steps);
+        remaining.addAll(purged.remaining());
+        var removed = new TreeMap<String, Long>();
+        if (purged.graphs() > 0) {
+            removed.put("replaced graphs", purged.graphs());
+        }
         if (!isWaitingForMembers.compareAndSet(false, true)) {
             throw HedgerowException.of(
                     Failure.LOCKED,
                     "Another erasure is cleaning the files; this one continues later");
         }
         try {
-            finish(request, erasure, remaining, steps);
+            finish(request, erasure, removed, remaining, steps);
         } finally {
             isWaitingForMembers.set(false);
         }
     }
 
-    private void finish(Request request, Erasure erasure, List<Copy> remaining, Steps steps) {
+    private void finish(
+            Request request,
+            Erasure erasure,
+            Map<String, Long> removed,
+            List<Copy> remaining,
+            Steps steps) {
         var graph = new GraphId(request.graph());
         CatalogEntry entry = graphs.lastEntry(graph);
-        var removed = new TreeMap<String, Long>();
         boolean isWhole = request.erasure().isEmpty();
         String actor = steps.origin().actor();
         if (isWhole) {

@@ -59,6 +59,17 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
      */
     public OperationId delete(
             Transaction tx, CatalogChanges.Change change, CatalogEntry graph, Origin origin) {
+        return delete(
+                tx, change, graph, intent(graph, graph.name(), Placement.State.DELETED), origin);
+    }
+
+    /** The same with another intent for the registry. */
+    OperationId delete(
+            Transaction tx,
+            CatalogChanges.Change change,
+            CatalogEntry graph,
+            Intent intent,
+            Origin origin) {
         if (engine.operations().inFlight(tx, Erase.of(graph.id()))) {
             throw HedgerowException.of(
                     Failure.LOCKED,
@@ -66,7 +77,7 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
                             .formatted(graph.name()));
         }
         deleteNow(tx, graph, origin.actor());
-        change.record(tx, intent(graph, graph.name(), Placement.State.DELETED));
+        change.record(tx, intent);
         return enqueue(tx, graph, RemoveGraph.Extent.MEMORY, origin);
     }
 

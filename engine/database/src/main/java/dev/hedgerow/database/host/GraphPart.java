@@ -34,6 +34,23 @@ public interface GraphPart {
     /** Stops work, in the transaction that deletes the graph. An undelete can follow. */
     default void deleted(Transaction tx, GraphId graph) {}
 
+    /**
+     * Hands what a restore in place keeps to the restored graph, before {@link #deleted} and in the
+     * same transaction.
+     *
+     * @return what the successor does not get, beyond the rows that are newer than its backup
+     */
+    default List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        return List.of();
+    }
+
+    /**
+     * Something that a restore does not carry over.
+     *
+     * @param kind such as {@code source}
+     */
+    record Omission(String kind, String detail) {}
+
     /** In the transaction that deletes a branch. */
     default void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {}
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.graph.Erasure;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -11,6 +12,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +65,13 @@ public final class GraphParts {
 
         @Override
         public List<KeyRange> keys(GraphId graph) {
-            return List.of(Copies.keys(graph));
+            return List.of(Copies.keys(graph), GraphReplacement.keys(graph));
+        }
+
+        @Override
+        public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+            Copies.inherit(tx, graph.id(), successor);
+            return List.of();
         }
     }
 

@@ -105,13 +105,13 @@ public final class RequestOperation {
     }
 
     /** Work that ends with a new graph. The operation starts with the first progress report. */
-    public static Graph ofNewGraph(
+    public static <T> T ofNewGraph(
             Operations operations,
             Origin origin,
             String kind,
             String name,
             Optional<GraphId> source,
-            Function<RequestOperation, Graph> work) {
+            Function<RequestOperation, T> work) {
         return new RequestOperation(
                         () -> {
                             var targets = new ArrayList<Target>();

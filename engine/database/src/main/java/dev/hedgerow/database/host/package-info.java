@@ -9,6 +9,7 @@
  * <pre>
  * subspace 20
  * ("part", name)                  a part that some process has had
+ * ("replaced", graph, earlier)    a graph that a restore in place has replaced
  * ("copy", graph, kind, when)     a fork, dump or export, for the reports of erasures
  * ("backup", commit, place)       a backup of the store
  * subspace 21

@@ -73,7 +73,8 @@ final class EraseTest {
                 graphs,
                 operations,
                 new Queries(store, graphs, operations, settings, environment),
-                new GraphParts(store));
+                new GraphParts(store),
+                (_, _) -> new GraphReplacement.Purged(0, List.of()));
     }
 
     /** Processes on one disk, one after another. Each opens the store again. */

@@ -115,6 +115,25 @@ public record AccessToken(
         return String.join(", ", parts);
     }
 
+    /** The same token for the successor of one of its graphs; empty if it lacks that graph. */
+    Optional<AccessToken> transferred(GraphId replaced, GraphId successor) {
+        NavigableSet<GraphId> ids = new TreeSet<>(scope.graphs().orElseGet(TreeSet::new));
+        if (!ids.remove(replaced)) {
+            return Optional.empty();
+        }
+        ids.add(successor);
+        var next =
+                new Scope(
+                        Optional.of(ids),
+                        scope.patterns(),
+                        scope.branches(),
+                        scope.queries(),
+                        scope.memoryOnly());
+        return Optional.of(
+                new AccessToken(
+                        id, name, tenant, right, next, issuer, created, expires, account, owner));
+    }
+
     Grant grant() {
         var privileges = EnumSet.copyOf(right.privileges());
         scope.queries().ifPresent(_ -> privileges.add(Privilege.RUN));

@@ -7,6 +7,7 @@ import dev.hedgerow.database.host.Access;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FairShare;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.store.Key;
@@ -465,6 +466,37 @@ public final class AccessTokens {
         return reader.get(byId(tenant, id))
                 .flatMap(entry -> reader.get(SERVICE.key("access", entry.tuple().bytes(0))))
                 .map(entry -> AccessToken.decode(entry.tuple()));
+    }
+
+    /**
+     * Makes the tokens and sessions that name a replaced graph name its successor instead. It
+     * conflicts with concurrent revocations, so it revives none.
+     */
+    public static void transfer(
+            Transaction tx, String tenant, GraphId replaced, GraphId successor) {
+        for (Reader.Entry index : tx.stream(KeyRange.prefix(SERVICE, Tuple.of("token", tenant)))) {
+            if (transfer(tx, index, replaced, successor)) {
+                String token = index.key().tuple().string(2);
+                tx.stream(KeyRange.prefix(SERVICE, Tuple.of("session", tenant, token)))
+                        .forEach(session -> transfer(tx, session, replaced, successor));
+            }
+        }
+    }
+
+    /** The index is read with a conflict, so the row of each unrelated token need not be. */
+    private static boolean transfer(
+            Transaction tx, Reader.Entry index, GraphId replaced, GraphId successor) {
+        Key key = SERVICE.key("access", index.tuple().bytes(0));
+        Optional<AccessToken> next =
+                tx.snapshot()
+                        .get(key)
+                        .flatMap(row ->
+                                AccessToken.decode(row.tuple()).transferred(replaced, successor));
+        next.ifPresent(token -> {
+            var _ = tx.get(key);
+            TokenCache.replace(tx, key, token.encode());
+        });
+        return next.isPresent();
     }
 
     /** Revokes the token, and ends its sessions. */

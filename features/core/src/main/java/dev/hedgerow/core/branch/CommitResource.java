@@ -19,15 +19,21 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowResource;
 import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.core.stored.GraphQueries;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
 import java.util.List;
 
 /** The log of a branch, and reverts to an earlier state. */
@@ -112,19 +118,36 @@ public final class CommitResource {
             Graph graph =
                     authorizer.graph(
                             principal, Privilege.READ, "preview a revert", request.graph());
-            return Reply.ok(
-                    RowViews.previewed(
-                            graph,
-                            branch,
-                            engine.preview(
-                                    principal.origin(),
-                                    principal.account(),
-                                    graph,
-                                    () -> graph.previewRevertTo(revert))));
+            return Reply.ok(preview(principal, graph, revert));
         }
         return Progress.written(
                 call,
                 progress -> revertTo(principal, request.graph(), revert, body.at(), progress));
+    }
+
+    private WriteResult preview(Principal principal, Graph graph, MergeRequest.RevertTo revert) {
+        LoadRequest.Preview preview =
+                engine.preview(
+                        principal.origin(),
+                        principal.account(),
+                        graph,
+                        () -> graph.previewRevertTo(revert));
+        WriteResult result = RowViews.previewed(graph, revert.branch(), preview);
+        return hasQueries(preview.counts())
+                ? result.withQueries(queries(graph, preview.head(), revert.at()))
+                : result;
+    }
+
+    private static boolean hasQueries(Counts counts) {
+        return counts.of(Schema.QUERIES).total() > 0;
+    }
+
+    /** The listed rows are only the first ones, so the queries are compared themselves. */
+    private static List<String> queries(Graph graph, CommitTimestamp from, ViewAddress to) {
+        try (GraphView before = graph.view(new ViewAddress.AtCommit(from));
+                GraphView after = graph.view(to)) {
+            return GraphQueries.changes(before, after);
+        }
     }
 
     /**
@@ -143,6 +166,7 @@ public final class CommitResource {
         CommitGuard guard = authorizer.guard(principal, open, revert.branch());
         var inCommit = guard.ofMerge().andThen(guard.unreviewed(REVERT, "to " + to));
         var request = revert.inCommit(inCommit);
+        CommitTimestamp head = open.head(revert.branch());
         var reverted =
                 RequestOperation.runIfLarge(
                         engine.operations(),
@@ -155,7 +179,23 @@ public final class CommitResource {
                                                 principal.account(),
                                                 () -> open.revertTo(request, run.and(progress)))
                                         .orThrow());
+        // Without anything to undo, the outcome names the head, which is not a commit of this
+        // revert.
+        return reverted.replayed() || !reverted.commit().equals(head)
+                ? undone(open, revert.branch(), reverted)
+                : RowViews.written(open, revert.branch(), reverted);
+    }
 
-        return RowViews.written(open, revert.branch(), reverted);
+    /** Reads what a revert has changed from its commit, so that a retry gets the same answer. */
+    private static WriteResult undone(Graph graph, String branch, WriteOutcome.Committed revert) {
+        CommitTimestamp commit = revert.commit();
+        WriteResult result =
+                RowViews.written(graph, branch, revert)
+                        .with(RowViews.schemaSteps(graph, branch, commit));
+        List<Commit> last = RowViews.withPrevious(graph, branch, commit);
+        return hasQueries(revert.counts()) && last.size() == 2
+                ? result.withQueries(
+                        queries(graph, last.getLast().id(), new ViewAddress.AtCommit(commit)))
+                : result;
     }
 }

@@ -303,8 +303,9 @@ public final class GraphResource {
     }
 
     private dev.hedgerow.api.Graph loadDump(Call call, OfGraph request) {
-        return GraphViews.graph(
-                loadDump(call.principal(), request.graph(), call.stream(), call.key()));
+        return GraphViews.restored(
+                loadDump(call.principal(), request.graph(), call.stream(), call.key()),
+                Optional.empty());
     }
 
     /**
@@ -331,7 +332,7 @@ public final class GraphResource {
             Function<RequestOperation, Graphs.Staged> stage) {
         authorizer.checkTenant(principal, Privilege.ADMINISTER, LOAD_DUMP);
         return summary(
-                RequestOperation.ofNewGraph(
+                RequestOperation.<Graph>ofNewGraph(
                         engine.operations(),
                         principal.origin(),
                         "load-dump",
@@ -464,7 +465,8 @@ public final class GraphResource {
         return summary(graph.entry());
     }
 
-    private Summary summary(CatalogEntry entry) {
+    /** The summary of a graph to which the caller has checked the access. */
+    public Summary summary(CatalogEntry entry) {
         Optional<Outline> stored = Optional.empty();
         Outline outline;
         try {

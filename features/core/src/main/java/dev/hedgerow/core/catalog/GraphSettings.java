@@ -5,6 +5,7 @@ import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
@@ -72,6 +73,20 @@ public final class GraphSettings implements GraphPart {
     public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
         tx.delete(SERVICE.key(OWN, graph.value(), branch));
         tx.delete(SERVICE.key(STANDING, graph.value(), branch));
+    }
+
+    /** The rules of the graph stay. What belongs to one branch comes from the backup, with it. */
+    @Override
+    public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+        for (String kind : List.of(CAPTION, DEFAULT)) {
+            all(tx, kind, successor, row -> row)
+                    .keySet()
+                    .forEach(name -> tx.delete(SERVICE.key(kind, successor.value(), name)));
+            all(tx, kind, graph.id(), row -> row)
+                    .forEach(
+                            (name, row) -> tx.put(SERVICE.key(kind, successor.value(), name), row));
+        }
+        return List.of();
     }
 
     /** The agent whose standing branch this is; empty for every other branch. */

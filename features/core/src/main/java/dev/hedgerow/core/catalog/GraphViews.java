@@ -27,6 +27,20 @@ import java.util.Optional;
 
 /** Converts graphs, schemas, branches and commits to records of the API. */
 public final class GraphViews {
+    private static final List<Graph.Omission> NOT_IN_DUMPS =
+            List.of(
+                    new Graph.Omission(
+                            "tokens",
+                            "Tokens that name the original graph do not reach this one: create new ones"),
+                    new Graph.Omission("schedules", "Set them again"),
+                    new Graph.Omission(
+                            "webhooks", "Set those again that were limited to the original graph"),
+                    new Graph.Omission("source", "Add it again, if the original graph had one"),
+                    new Graph.Omission("approvals", "Open reviews must be approved again"),
+                    new Graph.Omission(
+                            "later changes",
+                            "Commits, protections and erasures after the backup or dump are missing"));
+
     private GraphViews() {}
 
     public static Graph graph(GraphResource.Summary summary) {
@@ -42,7 +56,16 @@ public final class GraphViews {
                 summary.counts(),
                 Optional.of(freshness(summary.freshness())),
                 summary.lastOperation().map(OperationViews::withoutSteps),
-                summary.isHibernated());
+                summary.isHibernated(),
+                Optional.empty());
+    }
+
+    /**
+     * A new graph from a dump or a backup. The original can be on another server, so the report
+     * lists what no dump has, whether or not the original had it.
+     */
+    public static Graph restored(GraphResource.Summary summary, Optional<String> backup) {
+        return graph(summary).with(new Graph.Restored(backup, Optional.empty(), NOT_IN_DUMPS));
     }
 
     public static Release.Freshness freshness(Freshness freshness) {

@@ -19,6 +19,7 @@ public enum EventType {
     DISK_LOW,
     FLEET_DIFFERS,
     GRAPH_STALE,
+    GRAPH_RESTORED,
     REVIEW_OPENED,
     REVIEW_RETURNED,
     REVIEW_TRIMMED,

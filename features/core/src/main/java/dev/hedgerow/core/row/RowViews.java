@@ -8,6 +8,7 @@ import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.core.change.ChangeViews;
 import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
@@ -19,9 +20,12 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,16 +56,39 @@ public final class RowViews {
             changes = changes(preview.changes(), new Captions(Map.of()), List.of(head));
         }
         return new WriteResult(
-                graph.entry().name(),
-                branch,
-                preview.head().toString(),
-                GraphViews.counts(preview.counts()),
-                false,
-                Optional.of(true),
-                Optional.of(changes),
-                Optional.empty(),
-                Optional.of(preview.schema().stream().map(Object::toString).toList())
-                        .filter(steps -> !steps.isEmpty()));
+                        graph.entry().name(),
+                        branch,
+                        preview.head().toString(),
+                        GraphViews.counts(preview.counts()),
+                        false,
+                        Optional.of(true),
+                        Optional.of(changes),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())
+                .with(texts(preview.schema()));
+    }
+
+    /** What a commit has changed in the schema of its branch. */
+    public static List<String> schemaSteps(Graph graph, String branch, CommitTimestamp commit) {
+        List<Commit> last = withPrevious(graph, branch, commit);
+        return last.size() < 2 || last.getFirst().schemaVersion() == last.getLast().schemaVersion()
+                ? List.of()
+                : texts(
+                        Schemas.compare(
+                                graph.schema(last.getLast().schemaVersion()),
+                                graph.schema(last.getFirst().schemaVersion())));
+    }
+
+    /** A commit and the one before it; fewer if it is the first, or its branch is deleted. */
+    public static List<Commit> withPrevious(Graph graph, String branch, CommitTimestamp commit) {
+        return graph.findBranch(branch).isEmpty()
+                ? List.of()
+                : graph.log(branch, Optional.of(commit.next()), 2);
+    }
+
+    private static List<String> texts(List<SchemaStep> steps) {
+        return steps.stream().map(step -> ValueTexts.visible(step.toString())).toList();
     }
 
     public static FindResult.Row node(Node node, boolean safe) {

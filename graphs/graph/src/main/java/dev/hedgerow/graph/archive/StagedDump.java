@@ -298,14 +298,11 @@ public final class StagedDump extends StagedGraph {
     }
 
     /**
-     * See {@code UnlistedGraphs.revert}.
+     * See {@code UnlistedGraphs.publish}.
      *
      * @param mark gives the row that marks the graph, for its first commit
      */
-    public void revert(
-            Function<CommitTimestamp, Tuple> mark,
-            MergeRequest.RevertTo request,
-            MergeRequest.Progress progress) {
+    public void publishUnlisted(Function<CommitTimestamp, Tuple> mark) {
         context.store()
                 .transact(tx -> {
                     publishRows(tx);
@@ -314,6 +311,11 @@ public final class StagedDump extends StagedGraph {
                 });
         isUnlisted = true;
         load.close();
+    }
+
+    /** See {@code UnlistedGraphs.revert}. */
+    public void revert(MergeRequest.RevertTo request, MergeRequest.Progress progress) {
+        assert isUnlisted : "a commit needs visible rows";
         // listeners could not open the graph, so its indexes are filled here
         var quiet =
                 new GraphContext(

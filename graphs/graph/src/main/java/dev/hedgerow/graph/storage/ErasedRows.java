@@ -8,6 +8,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.util.Optional;
 
 /** What erasures leave for the readers of old commits. */
 public final class ErasedRows {
@@ -20,6 +21,19 @@ public final class ErasedRows {
 
     public static void nextEpoch(Transaction tx, GraphId graph) {
         tx.add(epochKey(graph), 1);
+    }
+
+    /** Makes the epoch at least a number. */
+    public static void raiseEpoch(Transaction tx, GraphId graph, long least) {
+        long missing = least - epoch(tx, graph);
+        if (missing > 0) {
+            tx.add(epochKey(graph), missing);
+        }
+    }
+
+    /** The commit that last changed the epoch; empty if none has. */
+    public static Optional<CommitTimestamp> epochChanged(Reader now, GraphId graph) {
+        return now.get(epochKey(graph)).map(Reader.Entry::stamp);
     }
 
     /**

@@ -1530,12 +1530,24 @@ paths:
     post:
       tags: [Archive]
       operationId: restoreBackup
-      description: "Creates a graph in this server's cell from a backup. It has a new id, and the same commit ids."
+      description: "Creates a graph in this server's cell from a backup. It has a new id, and the same commit ids. `restored` lists what it lacks, such as the tokens of the original."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RestoreBackup"}}}}
       responses:
         "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/restore:
+    post:
+      tags: [Archive]
+      operationId: restoreInPlace
+      description: "Replaces a graph with one of its backups, atomically. It gets a new id, and keeps its name and its current tokens, grants, protections, retention, schedules and webhooks. The earlier state becomes a deleted graph without tokens. This needs the right to administer all branches. A backup that is older than an erasure fails with `precondition_failed`, unless the request allows it."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RestoreInPlace"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/archive:
     get:
@@ -3261,6 +3273,7 @@ components:
         freshness: {$ref: "#/components/schemas/Freshness"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
         hibernated: {type: boolean, description: "Whether its rows are in the archive location, until the next request for them"}
+        restored: {$ref: "#/components/schemas/RestoreReport", description: "Only in the response to a restore, or to the load of a dump"}
     GraphPage:
       description: "A page of graphs."
       type: object
@@ -4134,7 +4147,7 @@ components:
       required: [url, events]
       properties:
         url: {type: string, maxLength: 2000}
-        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "cell.unwritable", "cell.unstable", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "review.opened", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "cell.unwritable", "cell.unstable", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "graph.restored", "review.opened", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
         graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
         branch: {type: string, description: "For `branch.committed`; default: `main`"}
       additionalProperties: false
@@ -4339,6 +4352,30 @@ components:
         at: {type: string, description: "A time, as in a view. A last commit returns `main` to its state at that time."}
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Of the new graph"}
       additionalProperties: false
+    RestoreInPlace:
+      description: "A request to replace a graph with one of its backups."
+      type: object
+      properties:
+        backup: {type: string, description: "Its id. Default: the newest, or the first after `at`."}
+        at: {type: string, description: "A time, as in a view. A last commit returns `main` to its state at that time."}
+        formerName: {type: string, description: "The name of the graph at the time of the backup. Default: its current name."}
+        allowErased: {type: boolean, description: "Whether to accept a backup that is older than an erasure, and thus brings the erased data back"}
+      additionalProperties: false
+    RestoreOmission:
+      description: "Something that a restore did not carry over."
+      type: object
+      required: [kind, detail]
+      properties:
+        kind: {type: string, description: "Such as `tokens` or `schedules`"}
+        detail: {type: string, description: "What is missing, and what to do about it"}
+    RestoreReport:
+      description: "The report of a restore."
+      type: object
+      required: [omitted]
+      properties:
+        backup: {type: string, description: "The id of the backup; absent for a dump"}
+        replaced: {type: string, description: "After a restore in place, the id of the deleted graph that has the earlier state"}
+        omitted: {type: array, items: {$ref: "#/components/schemas/RestoreOmission"}, description: "What the restore did not carry over"}
     RetainGraph:
       description: "The new retention of a graph."
       type: object
@@ -5111,4 +5148,5 @@ components:
         preview: {type: boolean, description: "Whether this is a preview. `commit` is then the head."}
         diff: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The changed rows, if the request asked for them"}
         read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}
-        schema: {type: array, items: {type: string}, description: "For a merge, and the preview of a revert, what changes in the schema"}
+        schema: {type: array, items: {type: string}, description: "For a merge, a revert and its preview, what changes in the schema, including indexes and constraints"}
+        queries: {type: array, items: {type: string}, description: "For a revert to an earlier state and its preview, what changes in the checks and stored queries"}

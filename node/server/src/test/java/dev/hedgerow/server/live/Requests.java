@@ -175,6 +175,7 @@ public final class Requests {
         bodies.put("POST /v1/backups", "");
         bodies.put("POST /v1/backups/check", Map.of());
         bodies.put(graph + "/backup/check", Map.of());
+        bodies.put(graph + "/restore", Map.of("backup", "none"));
         bodies.put("POST /v1/restores", Map.of("graph", "none", "name", "made"));
     }
 

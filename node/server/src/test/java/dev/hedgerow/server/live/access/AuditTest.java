@@ -274,6 +274,8 @@ final class AuditTest {
         leaves("rename a graph", "POST /graphs/made/rename", "{'name': 'renamed'}");
         server.ended(leaves("delete a graph", "DELETE /graphs/renamed", "").text("id"));
         leaves("undelete a graph", "POST /graphs/renamed/undelete", "{}");
+        server.ended(server.post("/v1/graphs/r/backup", null).text("id"));
+        leaves("restore a graph in place", "POST /graphs/r/restore", "{}");
         server.ended(
                 leaves("erase a node", "POST /graphs/g/erase", "{'type': 'Town', 'key': ['A']}")
                         .text("id"));

@@ -288,7 +288,8 @@ final class BackupSafetyTest {
                         Optional.empty());
         try (Graphs.Staged staged =
                 core.graphs().stageDump(new ByteArrayInputStream(dump), List.of())) {
-            UnlistedGraphs.revert(staged, "default", "unlisted", revert, _ -> {});
+            UnlistedGraphs.publish(staged, "default", "unlisted", "ann");
+            UnlistedGraphs.revert(staged, revert, _ -> {});
         }
         Store store = core.store();
         GraphId id = store.transact(UnlistedGraphs::list).getFirst().id();

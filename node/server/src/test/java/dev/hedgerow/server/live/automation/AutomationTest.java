@@ -116,6 +116,22 @@ final class AutomationTest {
         return LiveServer.JSON.readTree(event.body()).get("data");
     }
 
+    @Test
+    void followerOfCommitsLearnsOfARestoreInPlace() throws Exception {
+        server.ended(ok(server.post(GRAPH + "/backup", null)).text("id"));
+        subscribe("branch.committed");
+        String lost = write("main", "lost");
+        String replaced = next("branch.committed").get("graphId").asString();
+
+        String id = ok(server.post(GRAPH + "/restore", Map.of())).text("id");
+
+        JsonNode restored = next("graph.restored");
+        assertThat(restored.get("replaced").asString()).isEqualTo(replaced);
+        assertThat(restored.get("graphId").asString()).isEqualTo(id).isNotEqualTo(replaced);
+        write("main", "later");
+        assertThat(next("branch.committed").get("previous").asString()).isEqualTo(lost);
+    }
+
     private String write(String branch, String code) {
         return ok(server.post(
                         GRAPH + "/query",

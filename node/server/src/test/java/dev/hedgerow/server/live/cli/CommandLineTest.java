@@ -285,6 +285,7 @@ final class CommandLineTest {
     void commandsOfGraphsWork() throws IOException {
         write("towns.csv.gz", "code,people\nA,1\nB,2\n");
         write("rows.jsonl", "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n");
+        write("unique.pg", LiveServer.TOWNS.replace("I64?", "I64? @unique"));
         write("less.pg", LiveServer.TOWNS.replace("people: I64?", ""));
         script(
                 """
@@ -300,6 +301,9 @@ final class CommandLineTest {
                 query forked `MATCH (t) RETURN t.people ORDER BY t.code` --max-rows 1 --timeout 30 --format csv => ^t.people\\s+1\\s
                 revert g --to v1 --if-head %second => exit \\d
                 revert g --to v1 --if-head %third --message back
+                schema apply g %dir/unique.pg --yes
+                revert g --to v1 --preview => Would drop
+                revert g --to v1 => Reverted the schema.*schema: drop
                 tag delete g v1
                 graph dump g %dir/g.dump
                 graph load-dump loaded %dir/g.dump
@@ -323,7 +327,9 @@ final class CommandLineTest {
                 operation list --graph g --limit 1 => op_
                 backup create --graph g
                 backup list g => g
-                backup restore --graph g --as restored => restored
+                backup restore --graph g --as restored => restored.*Not carried over.*tokens
+                backup restore --graph g --allow-erased => exit 2
+                backup restore --graph g --in-place --allow-erased => g in place.*graph undelete gr_.*Not carried over
                 graph create loose --tier standard
                 query loose `CREATE (:P {id: 1})-[:R]->(:P {id: 2})`
                 query loose `CREATE FULLTEXT INDEX words FOR (p:P) ON EACH [p.text]`

@@ -692,6 +692,12 @@ class IdempotencyTest {
                 "/v1/restores",
                 Map.of("graph", "idle", "name", "restored"),
                 Map.of("graph", "idle", "name", "other"));
+        put(
+                writes,
+                graph + "/restore",
+                "/v1/graphs/idle/restore",
+                Map.of(),
+                Map.of("allowErased", true));
         writes.put(
                 "POST /v1/fleet/rebalance",
                 new Write("/v1/fleet/rebalance", "", "/v1/cells/control/drain", ""));

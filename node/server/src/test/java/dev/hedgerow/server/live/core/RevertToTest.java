@@ -1,15 +1,23 @@
 package dev.hedgerow.server.live.core;
 
+import static dev.hedgerow.server.live.GraphTour.done;
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static dev.hedgerow.server.live.LiveFleet.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Reverts to earlier states over HTTP. */
 @Timeout(300)
@@ -49,6 +57,78 @@ class RevertToTest {
             String unknown = "co_" + "0".repeat(12) + "1";
             assertThat(server.post("/v1/graphs/g/revert-to", Map.of("at", unknown)).text("code"))
                     .isEqualTo("commit_not_found");
+        }
+    }
+
+    private static List<String> texts(Answer answer, String field) {
+        return ok(answer).json().path(field).valueStream().map(JsonNode::asString).toList();
+    }
+
+    private static void save(LiveServer server, String name, String kind, String cypher) {
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        "/v1/graphs/g/queries/" + name,
+                        Map.of("kind", kind, "cypher", cypher)));
+    }
+
+    private static void addIndexAndConstraint(LiveServer server, boolean isTyped) {
+        if (isTyped) {
+            String schema = "node A { k: String @key  n: I32? @index  m: I32? @unique }";
+            done(server, server.post("/v1/graphs/g/schema/apply", Map.of("schema", schema)));
+        } else {
+            ok(query(server, "g", "CREATE INDEX by_n FOR (a:A) ON (a.n)"));
+            ok(query(server, "g", "CREATE CONSTRAINT one_m FOR (a:A) REQUIRE a.m IS UNIQUE"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void revertListsTheIndexesConstraintsChecksAndQueriesThatItUndoes(boolean isTyped)
+            throws IOException {
+        try (var server = new LiveServer(folder)) {
+            ok(
+                    server.post(
+                            "/v1/graphs",
+                            isTyped
+                                    ? Map.of(
+                                            "name",
+                                            "g",
+                                            "schema",
+                                            "node A { k: String @key  n: I32?  m: I32? }")
+                                    : Map.of("name", "g")));
+            save(server, "same", "saved", "RETURN 1");
+            save(server, "edited", "saved", "RETURN 1");
+            save(server, "gone", "watched", "RETURN 1");
+            String good = server.get("/v1/graphs/g").text("commit");
+            addIndexAndConstraint(server, isTyped);
+            // more rows than a preview lists
+            ok(query(server, "g", "UNWIND range(1, 1001) AS i CREATE (:A {k: toString(i)})"));
+            save(server, "edited", "saved", "RETURN 2");
+            save(server, "positive", "check", "MATCH (a:A) WHERE a.n < 0 RETURN a.k");
+            ok(server.delete("/v1/graphs/g/queries/gone"));
+            String path = "/v1/graphs/g/revert-to";
+
+            Answer preview = server.post(path, Map.of("at", good, "preview", true));
+            Answer reverted = server.post(path, Map.of("at", good), "Idempotency-Key", "once");
+            Answer retried = server.post(path, Map.of("at", good), "Idempotency-Key", "once");
+
+            for (Answer each : List.of(preview, reverted, retried)) {
+                assertThat(texts(each, "schema"))
+                        .hasSize(2)
+                        .allMatch(step -> step.startsWith("drop "))
+                        .anyMatch(step -> step.toLowerCase(Locale.ROOT).contains("index"))
+                        .anyMatch(step -> step.toLowerCase(Locale.ROOT).contains("unique"));
+                assertThat(texts(each, "queries"))
+                        .containsExactly(
+                                "change the stored query 'edited'",
+                                "add the watched query 'gone'",
+                                "delete the check 'positive'");
+            }
+            Answer again = server.post(path, Map.of("at", good));
+            assertThat(texts(again, "schema")).isEmpty();
+            assertThat(texts(again, "queries")).isEmpty();
         }
     }
 }

@@ -713,6 +713,7 @@ class OpenapiLiveTest {
             recorded(
                     "restoreBackup",
                     server.post("/v1/restores", Map.of("graph", "idle", "name", "restored")));
+            recorded("restoreInPlace", server.post(graph + "/restore", Map.of()));
             server.ended(
                     recorded("hibernateGraph", server.post(graph + "/hibernate", null)).text("id"));
             recorded("wakeGraph", server.post(graph + "/wake", null));

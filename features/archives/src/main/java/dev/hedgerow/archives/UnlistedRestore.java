@@ -2,7 +2,6 @@ package dev.hedgerow.archives;
 
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
-import dev.hedgerow.core.catalog.GraphResource;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graphs;
@@ -14,13 +13,19 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Loads a dump, and returns main to its state at a time before the graph gets its name. */
-record TimedRestore(Core core, Principal principal, String name, Instant time) {
-    GraphResource.Summary load(InputStream dump, Optional<String> key) {
-        String act = "load dump %s at %s".formatted(name, time);
+/**
+ * Loads a dump as an {@linkplain UnlistedGraphs unlisted graph}.
+ *
+ * @param name the future name of the graph
+ * @param at main returns to its state at this time
+ */
+record UnlistedRestore(Core core, Principal principal, String name, Optional<Instant> at) {
+    /** Runs a restore, and removes the rows that it leaves if it fails. */
+    <T> T cleaningUp(Supplier<T> restore) {
         try {
-            return core.catalog().load(principal, name, key, act, run -> stage(dump, run));
+            return restore.get();
         } catch (HedgerowException e) {
             try {
                 core.engine().deletion().removeUnlisted();
@@ -31,12 +36,13 @@ record TimedRestore(Core core, Principal principal, String name, Instant time) {
         }
     }
 
-    /** The catalog runs this, with the revert, on the working memory of the principal. */
-    private Graphs.Staged stage(InputStream dump, RequestOperation run) {
+    /** The caller runs this on the working memory of the principal. */
+    Graphs.Staged stage(InputStream dump, RequestOperation run) {
         Graphs.Staged staged =
                 core.graphs().stageDump(run.counted(dump), core.engine().parts().attachments());
         try {
-            revert(staged, run);
+            UnlistedGraphs.publish(staged, principal.tenant(), name, principal.actor());
+            at.ifPresent(time -> revert(staged, time, run));
         } catch (RuntimeException | Error e) {
             staged.close();
             throw e;
@@ -44,7 +50,7 @@ record TimedRestore(Core core, Principal principal, String name, Instant time) {
         return staged;
     }
 
-    private void revert(Graphs.Staged staged, RequestOperation run) {
+    private void revert(Graphs.Staged staged, Instant time, RequestOperation run) {
         var request =
                 new MergeRequest.RevertTo(
                         Branch.MAIN,
@@ -54,7 +60,7 @@ record TimedRestore(Core core, Principal principal, String name, Instant time) {
                         principal.actor(),
                         Optional.empty());
         try {
-            UnlistedGraphs.revert(staged, principal.tenant(), name, request, run::progress);
+            UnlistedGraphs.revert(staged, request, run::progress);
         } catch (HedgerowException e) {
             if (e.failure().kind() == Failure.Kind.UNAVAILABLE
                     || e.failure() == Failure.CANCELLED) {
