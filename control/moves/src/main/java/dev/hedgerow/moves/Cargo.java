@@ -33,6 +33,12 @@ public interface Cargo {
     /** Removes the state, so that requests fail with MOVED. */
     void release(Transaction tx, String graph, int cell);
 
+    /**
+     * Records a graph whose source was lost before the activation, as {@link #release} leaves one,
+     * so that its rows can be archived. Nothing of the state takes effect.
+     */
+    void retain(Transaction tx, String graph, Tuple accepted, int source);
+
     /** Frees what this node has derived from a released graph. */
     void evict(String graph);
 

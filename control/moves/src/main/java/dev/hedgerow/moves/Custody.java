@@ -23,7 +23,10 @@ public record Custody(
         SEALED,
         /** The commit point has passed. The timestamp of the row is that of the release. */
         RELEASED,
-        /** The destination has confirmed. Earlier readers still use the copy. */
+        /**
+         * The destination has confirmed, and earlier readers still use the copy. Or this is the
+         * staged copy of a lost source.
+         */
         RETAINED,
         /** The copy is hidden, and its versions are being removed. */
         DROPPING,

@@ -27,7 +27,7 @@ final class Departure {
     /** A pass of this size is short enough for the seal. */
     private static final long CAUGHT_UP_BYTES = 256 << 10;
 
-    private static final Duration SKEW_MAX = Duration.ofSeconds(10);
+    static final Duration SKEW_MAX = Duration.ofSeconds(10);
     private static final Duration ROUND_TRIP_MAX = Duration.ofSeconds(5);
     private static final int READINGS_MAX = 5;
     private static final int PASSES_MAX = 8;

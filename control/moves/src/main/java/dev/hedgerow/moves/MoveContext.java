@@ -91,19 +91,22 @@ record MoveContext(
 
     Custody put(
             Transaction tx, List<String> graphs, long epoch, State state, int peer, Detail detail) {
-        var row = new Custody(graphs, epoch, state, peer, store.time(), detail);
+        return put(tx, new Custody(graphs, epoch, state, peer, store.time(), detail));
+    }
+
+    Custody put(Transaction tx, Custody row) {
         tx.put(
                 key(row.root()),
                 Tuple.record(
                         List.of(
-                                Tuple.ofAll(graphs),
-                                epoch,
-                                state.name(),
-                                peer,
+                                Tuple.ofAll(row.graphs()),
+                                row.epoch(),
+                                row.state().name(),
+                                row.peer(),
                                 row.since().toEpochMilli(),
-                                encode(detail))));
+                                encode(row.detail()))));
         Key pending = SPACE.key("pending", row.root());
-        if (state == State.ACTIVE || state == State.ABSENT) {
+        if (row.state() == State.ACTIVE || row.state() == State.ABSENT) {
             tx.delete(pending);
         } else {
             tx.put(pending, Tuple.of());

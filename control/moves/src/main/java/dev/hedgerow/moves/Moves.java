@@ -333,7 +333,11 @@ public final class Moves {
                 }
             }
             case CLEARING, IMPORTING, STAGED -> {
-                if (context.calls().isRemoved(row.peer())
+                boolean isLost = context.calls().isRemoved(row.peer());
+                if (isLost && row.state() == State.STAGED) {
+                    // it has had no readers to wait for
+                    tryNextStep(receiver.retain(row));
+                } else if (isLost
                         || status(row.peer(), row.root(), row.epoch())
                                 instanceof MoveStatus.Aborted) {
                     beginDrop(row);

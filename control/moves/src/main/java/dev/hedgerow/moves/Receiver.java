@@ -39,6 +39,7 @@ import java.util.function.Function;
  * storePage  IMPORTING                 →  IMPORTING, with one more page
  * stage      IMPORTING or STAGED       →  STAGED, with a newer manifest
  * activate   STAGED                    →  ACTIVE
+ * retain     STAGED                    →  RETAINED, if the source is removed as lost
  * </pre>
  *
  * <p>The extents are hidden from {@code begin} until {@code activate}, so nobody reads a partial
@@ -342,13 +343,17 @@ final class Receiver {
         return row.epoch() > epoch || (row.epoch() == epoch && row.state() == State.ACTIVE);
     }
 
-    private Custody install(Transaction tx, Custody row) {
-        Manifest manifest = readStaged(tx, row.root());
+    private static Manifest readManifest(Reader reader, Custody row) {
+        Manifest manifest = readStaged(reader, row.root());
         if (manifest.size() == 0) {
             // A concurrent activation has erased it, also for this snapshot.
             throw HedgerowException.of(Failure.NOT_READY, "The graph is being activated");
         }
+        return manifest;
+    }
 
+    private Custody install(Transaction tx, Custody row) {
+        Manifest manifest = readManifest(tx, row);
         for (int i = 0; i < row.graphs().size(); i++) {
             String graph = row.graphs().get(i);
             Manifest.Entry entry = manifest.entry(i);
@@ -358,5 +363,38 @@ final class Receiver {
         }
         MoveContext.eraseStaged(tx, row.root());
         return context.advance(tx, row, State.ACTIVE, Detail.NONE);
+    }
+
+    /**
+     * Keeps the complete copy of a source that is lost for good. It becomes readable but stays
+     * sealed, like the copy that a source retains: the source can have aborted and taken further
+     * writes, so only an operator may restore it.
+     */
+    Custody retain(Custody row) {
+        // The source's clock can have been ahead, and a reader must see its last commit.
+        context.transfers().raise(CommitTimestamp.at(row.since().plus(Departure.SKEW_MAX)));
+        return store.transact(tx -> {
+            Custody staged = MoveContext.require(tx, row.root(), row.epoch(), State.STAGED);
+            Manifest manifest = readManifest(tx, staged);
+            for (int i = 0; i < staged.graphs().size(); i++) {
+                String graph = staged.graphs().get(i);
+                Manifest.Entry entry = manifest.entry(i);
+                Transfers.Extent extent = context.cargo().extent(graph);
+                context.transfers().open(tx, extent, entry.history());
+                context.transfers().seal(tx, extent);
+                context.cargo().retain(tx, graph, entry.state(), staged.peer());
+            }
+            MoveContext.eraseStaged(tx, staged.root());
+            // The time stays, because it dates the backup.
+            return context.put(
+                    tx,
+                    new Custody(
+                            staged.graphs(),
+                            staged.epoch(),
+                            State.RETAINED,
+                            staged.peer(),
+                            staged.since(),
+                            Detail.NONE));
+        });
     }
 }

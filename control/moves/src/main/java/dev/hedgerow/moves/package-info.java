@@ -74,9 +74,10 @@
  *       graph is unavailable until one arrives, however long either cell is down, unless the
  *       operator removes that cell as lost.
  *   <li><b>The destination hears nothing.</b> After 5 s it asks the source. It drops its copy only
- *       if the move is aborted, or the operator has removed the source. It never activates itself,
- *       because the source can have aborted and taken further writes. So the graph is lost with a
- *       removed source, like that cell's other graphs, even if a whole copy was staged.
+ *       if the move is aborted, or if the operator has removed the source and the copy is
+ *       incomplete. It never activates itself, because the source can have aborted and taken
+ *       further writes. A staged copy of a removed source becomes RETAINED, and stays until it is
+ *       archived as a backup.
  *   <li><b>The operation is cancelled.</b> The control cell asks the source to abort, and publishes
  *       whichever outcome it reports. The registry is only a hint for routing.
  * </ul>

@@ -107,6 +107,46 @@ final class MoveProtocolTest {
         });
     }
 
+    /** Cuts the source off at a step, and then removes it as lost. */
+    private static void loseSource(TwoCells cells, Moves.Step step) {
+        cells.destination.isBackedUp = false;
+        cells.at(
+                step,
+                () ->
+                        cells.network =
+                                (_, _) -> {
+                                    throw HedgerowException.of(Failure.UNAVAILABLE);
+                                });
+        var _ = cells.move();
+        cells.isSourceRemoved = true;
+        cells.pass(UNTIL_DROPPED);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PREPARED", "RELEASED"})
+    void stagedCopyOfALostSourceStaysReadOnlyUntilItIsArchived(Moves.Step step) {
+        TwoCells.play(cells -> {
+            loseSource(cells, step);
+
+            assertThat(cells.destination.rows(GRAPH)).containsExactly("first");
+            assertThat(cells.destination.owns(GRAPH)).isFalse();
+            assertFails(Failure.MOVED, () -> cells.destination.write(GRAPH, "early"));
+
+            cells.destination.isBackedUp = true;
+            cells.pass(UNTIL_DROPPED);
+            assertThat(cells.destination.versions(GRAPH)).isEmpty();
+        });
+    }
+
+    @Test
+    void incompleteCopyOfALostSourceIsDropped() {
+        TwoCells.play(cells -> {
+            loseSource(cells, Moves.Step.COPIED);
+
+            assertThat(cells.destination.versions(GRAPH)).isEmpty();
+        });
+    }
+
     @Test
     void stateThatChangesAfterItWasStagedIsStagedAgain() {
         TwoCells.play(cells -> {

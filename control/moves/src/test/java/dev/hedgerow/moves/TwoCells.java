@@ -41,6 +41,9 @@ final class TwoCells {
 
     Failpoints<Moves.Step> failpoints = Failpoints.none();
 
+    /** Whether the operator has removed the source as lost. */
+    boolean isSourceRemoved;
+
     private final SimulatedWorld world;
     private final SimulatedNode machine;
 
@@ -176,8 +179,19 @@ final class TwoCells {
                             () -> freeBytes,
                             step -> failpoints.reached(step));
             CellCalls calls =
-                    (cell, message) ->
-                            cell == number ? deliver(cell, message) : network.call(cell, message);
+                    new CellCalls() {
+                        @Override
+                        public byte[] call(int cell, byte[] message) {
+                            return cell == number
+                                    ? deliver(cell, message)
+                                    : network.call(cell, message);
+                        }
+
+                        @Override
+                        public boolean isRemoved(int cell) {
+                            return isSourceRemoved && cell == source.number;
+                        }
+                    };
             moves = new Moves(number, store, this, calls, settings, machine.environment());
         }
 
@@ -256,6 +270,9 @@ final class TwoCells {
         public void release(Transaction tx, String graph, int cell) {
             tx.delete(stateKey(graph));
         }
+
+        @Override
+        public void retain(Transaction tx, String graph, Tuple accepted, int source) {}
 
         @Override
         public void evict(String graph) {

@@ -141,6 +141,11 @@ record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
         catalog().release(tx, entry.id(), cell);
     }
 
+    @Override
+    public void retain(Transaction tx, String graph, Tuple accepted, int source) {
+        catalog().retain(tx, entry(graph, accepted), source);
+    }
+
     private void removeParts(Transaction tx, CatalogEntry graph) {
         core.engine().parts().all().forEach(part -> part.remove(tx, graph));
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.placement;
 import dev.hedgerow.archives.CellBackup;
 import dev.hedgerow.archives.GraphBackup;
 import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cells.Placement;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.moves.Custody;
@@ -15,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Decides when the source of a move drops its copy. If the destination has lost the graph, the copy
- * is the last one, and becomes a backup first.
+ * is the last one, and becomes a backup first. So does the staged copy of a lost source.
  */
 final class RetainedCopies {
     static final CellLink.Method<String, Boolean> SALVAGE =
@@ -65,10 +66,12 @@ final class RetainedCopies {
         return salvage(row);
     }
 
-    /** Returns whether the copy is not the last one any more. */
+    /** Returns whether the copy is no longer the last one, or the graph was purged. */
     private boolean salvage(Custody row) {
         if (core.cells().directory().read(List.of(new GraphId(row.root()))).stream()
-                .anyMatch(now -> now.epoch() > row.epoch() && now.cell() != row.peer())) {
+                .anyMatch(now ->
+                        now.state() == Placement.State.PURGED
+                                || (now.epoch() > row.epoch() && now.cell() != row.peer()))) {
             return true;
         }
         if (reported.add(row.root())) {

@@ -63,6 +63,9 @@ final class TestCargo implements Cargo {
     }
 
     @Override
+    public void retain(Transaction tx, String graph, Tuple accepted, int source) {}
+
+    @Override
     public void evict(String graph) {}
 
     @Override

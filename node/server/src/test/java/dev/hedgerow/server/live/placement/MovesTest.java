@@ -9,6 +9,7 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
@@ -16,8 +17,12 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
+import dev.hedgerow.moves.Custody;
+import dev.hedgerow.moves.Moves;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.live.GraphTour;
@@ -35,8 +40,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -372,6 +380,73 @@ final class MovesTest {
         await(west, () -> !west.get("/v1/backups?graph=arrived").json().get("backups").isEmpty());
         ok(west.post("/v1/restores", Map.of("graph", "arrived", "name", "saved")));
         assertThat(towns(control, "saved")).isEqualTo("arrived");
+    }
+
+    /** A cell counts as silent after 30 s. */
+    @LongTier
+    @Test
+    void stagedCopyOfALostSourceBecomesABackup() throws ReflectiveOperationException {
+        String id = fleet.create("shop", "east");
+        LiveServer west = fleet.cell("west");
+        var store = west.node().core().store();
+        BooleanSupplier isStaged =
+                () ->
+                        store.transact(tx -> Moves.custody(tx, id))
+                                .filter(row -> row.state() == Custody.State.STAGED)
+                                .isPresent();
+        // The destination hears nothing after it has staged the graph.
+        CellLink link = west.node().core().cells().link();
+        var field = CellLink.class.getDeclaredField("handlers");
+        field.setAccessible(true);
+        @SuppressWarnings("unchecked")
+        var handlers = (Map<String, UnaryOperator<byte[]>>) field.get(link);
+        handlers.compute(
+                "move.message",
+                (_, real) ->
+                        message -> {
+                            if (isStaged.getAsBoolean()) {
+                                throw HedgerowException.of(Failure.UNAVAILABLE);
+                            }
+                            return Objects.requireNonNull(real).apply(message);
+                        });
+        ok(start("shop", "west"));
+        await(west, isStaged);
+
+        fleet.stop("east");
+        await(control, () -> control.delete("/v1/cells/east?lost=true").status() < 300);
+
+        await(west, () -> !west.get("/v1/backups?graph=shop").json().get("backups").isEmpty());
+        assertThat(towns(west, "shop")).isEqualTo("graph_not_found");
+        ok(west.post("/v1/restores", Map.of("graph", "shop", "name", "shop")));
+        assertThat(towns(control, "shop")).isEqualTo("shop");
+    }
+
+    @Test
+    void graphIsRestoredInPlaceInAnotherCellAndItsErasureReachesTheReplacedOne() {
+        String replaced = fleet.create("shop", "east");
+        ok(fleet.create("child", Map.of("parent", "shop")));
+        String token =
+                ok(control.post(
+                                "/v1/tokens",
+                                Map.of("name", "app", "right", "write", "graphs", List.of("shop"))))
+                        .text("token");
+        done(control, control.post(SHOP + "/backup", null));
+        ok(control.cypher(token, "shop", "main", "CREATE (:Town {code: 'later'})"));
+
+        ok(fleet.cell("west").post(SHOP + "/restore", Map.of(), "Idempotency-Key", "once"));
+
+        ok(control.cypher(token, "shop", "main", "CREATE (:Town {code: 'again'})"));
+        move("shop", "west");
+        assertThat(fleet.cellOf("child")).isEqualTo("west");
+        ok(control.post(SHOP + "/restore", Map.of(), "Idempotency-Key", "once"));
+        assertThat(towns(control, "shop")).isEqualTo("again shop");
+        assertThat(control.get("/v1/deleted-graphs").body()).contains(replaced);
+        done(
+                control,
+                control.post(SHOP + "/erase", Map.of("type", "Town", "key", List.of("later"))));
+        assertThat(control.get("/v1/deleted-graphs").body()).doesNotContain(replaced);
+        assertThat(done(control, control.post("/v1/fleet/reconcile", Map.of())).get("findings"))
+                .isEmpty();
     }
 
     @ParameterizedTest
