@@ -51,15 +51,18 @@ final class FormatTest {
 
     /**
      * The resource has the data of {@link FormatFixture#write} and {@link FormatFixture#writeGone}.
+     * Only the rows of higher layers have changed since, so it is readable once it is relabelled.
      */
     @Test
-    void storeKeptSinceFormatSixIsRead() throws IOException {
+    void encodingsOfFormatSixAreUnchanged() throws IOException {
         unpack("store-format-6.zip");
+        assertRefused(6);
+        setFormat(StoreFolder.FORMAT);
+        Files.writeString(folder.resolve("FORMAT"), "hedgerow store " + StoreFolder.FORMAT + "\n");
         try (var storage = new RocksStorage(folder, StoreOptions.Memory.DEFAULT.storage())) {
             assertThat(storage.read(StorageFormat.STRETCHES)).isPresent();
         }
         checkAll();
-        assertThat(folder.resolve("FORMAT")).hasContent("hedgerow store 7");
     }
 
     private void unpack(String name) throws IOException {
@@ -91,7 +94,7 @@ final class FormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {StoreFolder.FORMAT_MIN - 1, StoreFolder.FORMAT + 1})
+    @ValueSource(ints = {StoreFolder.FORMAT - 1, StoreFolder.FORMAT + 1})
     void otherFormatIsRefusedAndNothingIsTouched(int format) throws IOException {
         Stores.open(folder, environment).close();
         setFormat(format);
@@ -105,7 +108,7 @@ final class FormatTest {
     private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
                 .hasMessageContaining(
-                        "has format %d, and this release reads format 7".formatted(format))
+                        "has format %d, and this release reads format 8".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

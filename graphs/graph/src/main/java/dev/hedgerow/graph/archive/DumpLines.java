@@ -22,7 +22,7 @@ import java.util.zip.InflaterInputStream;
 
 /** The lines of a dump, as the package page specifies them. */
 final class DumpLines {
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
     private static final int PAGE_BYTES = 512 << 10;
 
     /** A page ends with the record that fills it, which can be as large as a value of the store. */
@@ -126,7 +126,7 @@ final class DumpLines {
             }
             if (Integer.parseInt(header.group(1)) != FORMAT) {
                 throw refusal(
-                        "it has the format %s, and this node reads %d"
+                        "it has format %s, and this release reads format %d; load it with the release that wrote it"
                                 .formatted(header.group(1), FORMAT));
             }
             crc.update(text.getBytes(StandardCharsets.US_ASCII));

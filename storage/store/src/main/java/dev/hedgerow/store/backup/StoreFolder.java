@@ -20,11 +20,8 @@ import java.util.stream.Stream;
  * {@code REPLICA} marks the store of a cluster member. Backups do not contain it.
  */
 public final class StoreFolder {
-    /** The format of this release. */
-    public static final int FORMAT = 7;
-
-    /** The oldest format that is read. Opening a store marks it with the newest one. */
-    public static final int FORMAT_MIN = 6;
+    /** The only format that this release reads and writes. It covers the rows of all layers. */
+    public static final int FORMAT = 8;
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";
@@ -84,7 +81,7 @@ public final class StoreFolder {
 
     /** Refuses data of a format that this release does not know. */
     public static void checkFormat(int format, String what) {
-        if (format < FORMAT_MIN || format > FORMAT) {
+        if (format != FORMAT) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
                     "%s has format %d, and this release reads format %d; start the release that wrote it"
@@ -92,10 +89,10 @@ public final class StoreFolder {
         }
     }
 
-    /** Writes the format file, unless it is current. */
+    /** Writes the format file, unless it exists. */
     public static void mark(Path folder) {
         Path file = folder.resolve(FORMAT_FILE);
-        if (!Files.exists(file) || format(file) != FORMAT) {
+        if (!Files.exists(file)) {
             write(folder, FORMAT_FILE, LINE + FORMAT + "\n");
         }
     }

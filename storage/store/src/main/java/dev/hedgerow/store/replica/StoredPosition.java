@@ -47,7 +47,7 @@ public record StoredPosition(Position entry, LogPosition log) {
         Optional<Integer> found =
                 storage.read(StorageFormat.FORMAT).map(bytes -> ByteBuffer.wrap(bytes).getInt());
         found.ifPresent(format -> StoreFolder.checkFormat(format, "The data"));
-        if (!found.equals(Optional.of(StoreFolder.FORMAT))) {
+        if (found.isEmpty()) {
             var batch = new Batch();
             batch.put(
                     StorageFormat.FORMAT,
