@@ -8,6 +8,7 @@ import static dev.hedgerow.query.ModelMerge.lost;
 import static dev.hedgerow.query.ModelMerge.merged;
 import static dev.hedgerow.query.ModelMerge.settle;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.graph.Branch;
@@ -64,7 +65,7 @@ import org.junit.jupiter.api.io.TempDir;
  * from earlier commits, schemas change in every direction, earlier states are restored, commits are
  * tagged, reverted and cherry-picked, chains grow deeper than 40 and lose inner branches, releases
  * are pinned, and the retention passes. The model forgets nothing, so none of this may change the
- * result of a merge. At the end, a dump and a fork have the same states.
+ * result of a merge. At the end, a dump, a fork and the reopened store have the same states.
  */
 class MergeModelTest {
     private static final int ROWS = 5;
@@ -98,13 +99,20 @@ class MergeModelTest {
         for (int play = 0; play < Scale.of(600, 60); play++) {
             var environment = Environment.system();
             var disk = new MemoryDisk(environment.clock());
+            String context = "seed %d play %d".formatted(seed, play);
+            GraphAndModel run;
             try (Store store = Stores.open(disk.attach(), environment, options)) {
-                String context = "seed %d play %d".formatted(seed, play);
-                var run = new GraphAndModel(store, limits, random, context);
+                run = new GraphAndModel(store, limits, random, context);
                 run.play();
                 merged += run.merged;
                 refused += run.refused;
                 seen.addAll(run.seen);
+            }
+            try (Store store = Stores.open(disk.attach(), environment, options)) {
+                Graph reopened = new Graphs(store, environment).open(run.graph.id());
+                assertThatCode(() -> run.checkNamed(reopened))
+                        .as("%s, after a restart", context)
+                        .doesNotThrowAnyException();
             }
         }
         assertThat(merged).as("seed %d", seed).isGreaterThan(100);
@@ -339,16 +347,20 @@ class MergeModelTest {
             checkRead(new ViewAddress.Head(name), tagged);
         }
 
+        void checkNamed(Graph of) {
+            Stream.of(heads, tags)
+                    .forEach(named ->
+                            named.forEach((name, version) ->
+                                    ModelChecks.checkStored(
+                                            of, new ViewAddress.Head(name), version)));
+        }
+
         private void checkCopies() {
             Graph copy = ModelChecks.restored(store, graphs, graph);
             if (collected) {
                 var _ = store.collect();
             }
-            Stream.of(heads, tags)
-                    .forEach(named ->
-                            named.forEach((name, version) ->
-                                    ModelChecks.checkStored(
-                                            copy, new ViewAddress.Head(name), version)));
+            checkNamed(copy);
             for (Version each = head(one());
                     !collected && !each.parents().isEmpty();
                     each = each.parents().getFirst()) {

@@ -43,6 +43,19 @@ final class ModelChecks {
                     .as("%s", address)
                     .isEqualTo(visible(version))
                     .hasSize((int) view.count(type));
+            checkResolved(of, view, address);
+        }
+    }
+
+    /** Exports, diffs and histories reopen a state through the address that its view gives. */
+    private static void checkResolved(Graph of, GraphView view, ViewAddress address) {
+        for (ViewAddress resolved :
+                List.of(view.address(), new ViewAddress.AtCommit(view.commit()))) {
+            try (GraphView again = of.view(resolved)) {
+                assertThat(again.commit())
+                        .as("%s as %s", address, resolved)
+                        .isEqualTo(view.commit());
+            }
         }
     }
 
