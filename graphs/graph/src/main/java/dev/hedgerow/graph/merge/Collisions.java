@@ -58,7 +58,7 @@ final class Collisions {
     }
 
     private boolean acceptsRelationships(NodeRef node) {
-        return !MergeSides.has(sides.ours(), node) || settle(sides.versions(node));
+        return !sides.ours().has(node) || settle(sides.versions(node));
     }
 
     private boolean settle(RowVersions row) {

@@ -131,7 +131,7 @@ final class Incarnations {
             return isSeparated(side, ref, base);
         }
         Tuple key = Tuple.of(edge.key().get(0), separatedId(base));
-        return MergeSides.has(side, new Ref.EdgeRef(edge.type(), edge.from(), edge.to(), key))
+        return side.has(new Ref.EdgeRef(edge.type(), edge.from(), edge.to(), key))
                 || Stream.of(
                                 rows.endOf(edge.type(), edge.from(), true),
                                 rows.endOf(edge.type(), edge.to(), false))
@@ -143,7 +143,7 @@ final class Incarnations {
         return base != null
                 && isDerived(base)
                 && !isUnsettled(base)
-                && MergeSides.has(side, new Ref.NodeRef(node.type(), Tuple.of(separatedId(base))));
+                && side.has(new Ref.NodeRef(node.type(), Tuple.of(separatedId(base))));
     }
 
     private static UUID separatedId(Map<Integer, Object> row) {

@@ -315,7 +315,7 @@ final class MergeDecisions implements AutoCloseable {
             BiConsumer<EdgeRef, Map<Integer, Object>> keep =
                     (edge, values) -> {
                         LoadedType type = Objects.requireNonNull(edgeTypes.get(edge.type()));
-                        boolean isStored = MergeSides.has(inputs.ours(), edge);
+                        boolean isStored = inputs.ours().has(edge);
                         byte[] value = revisionOfKeptEdge(type, edge, isStored, values);
                         var row = LoadedRow.read(type, new KeyedBytes(LoadedRow.key(edge), value));
                         bySource.add(row.key(), value);

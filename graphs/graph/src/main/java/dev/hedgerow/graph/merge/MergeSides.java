@@ -148,10 +148,6 @@ record MergeSides(
         return false;
     }
 
-    static boolean has(BranchOverlay state, Ref ref) {
-        return state.get(space -> space.row(ref)).isPresent();
-    }
-
     /** Reports the writes of either side to what the other one has dropped. */
     void findDroppedWrites(Conflicts conflicts, LoadRequest.Limits limits) {
         for (boolean isOurs : List.of(true, false)) {

@@ -127,7 +127,9 @@ sealed interface MergeSource {
             from = request.part().isEmpty() ? named : theirs.recordOf(context.id(), named);
             theirsAt = top.stamp();
             base = MergeBase.find(target.now(), target.past(), context, target.ours(), theirs);
-            schema = new SchemaMerge(context, target).merged(from, base.state());
+            schema =
+                    new SchemaMerge(context, target.catalog(), target.into())
+                            .merged(from, base.state());
         }
 
         private Reader earlier(CommitTimestamp commit) {
@@ -252,7 +254,9 @@ sealed interface MergeSource {
             theirState = reverts ? before : after;
             base = open(baseState);
             theirs = open(theirState);
-            schema = new SchemaMerge(context, target).picked(request, base, theirs, this::ancestor);
+            schema =
+                    new SchemaMerge(context, target.catalog(), target.into())
+                            .picked(request, base, theirs, this::ancestor);
         }
 
         private CommitTimestamp previous() {
@@ -299,8 +303,7 @@ sealed interface MergeSource {
         /** Without the merge base, the row is a conflict. */
         private boolean isInherited(Ref ref) {
             try {
-                return ancestor().read(state -> MergeSides.has(state, ref) ? Map.of() : null)
-                        != null;
+                return ancestor().read(state -> state.has(ref) ? Map.of() : null) != null;
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.HISTORY_GONE) {
                     throw e;

@@ -32,11 +32,14 @@ final class SchemaMerge {
     private final BranchRecord into;
     private final Schema ours;
 
-    SchemaMerge(GraphContext context, MergeSource.Target target) {
+    /**
+     * @param reader sees all versions of the graph's schema
+     */
+    SchemaMerge(GraphContext context, Reader reader, BranchRecord into) {
         this.context = context;
         history = context.history();
-        reader = target.catalog();
-        into = target.into();
+        this.reader = reader;
+        this.into = into;
         ours = history.schema(into.schemaVersion());
     }
 

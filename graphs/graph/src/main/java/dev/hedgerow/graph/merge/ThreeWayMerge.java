@@ -198,10 +198,7 @@ final class ThreeWayMerge {
     }
 
     private void record(List<UUID> ids) {
-        ids.stream()
-                .map(rowMapper::retired)
-                .filter(each -> !MergeSides.has(sides.ours(), each))
-                .forEach(joins);
+        ids.stream().map(rowMapper::retired).filter(each -> !sides.ours().has(each)).forEach(joins);
     }
 
     private Map<Integer, Object> properties(

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -231,8 +230,8 @@ final class ThreeWaySchema {
         List<Integer> our = BaseSchema.order(ours);
         List<Integer> their = BaseSchema.order(theirs);
         var everywhere = new HashSet<Object>(old);
-        everywhere.retainAll(Set.copyOf(our));
-        everywhere.retainAll(Set.copyOf(their));
+        everywhere.retainAll(new HashSet<>(our));
+        everywhere.retainAll(new HashSet<>(their));
         Function<List<?>, List<?>> kept =
                 order -> order.stream().filter(everywhere::contains).toList();
         return our.equals(old)

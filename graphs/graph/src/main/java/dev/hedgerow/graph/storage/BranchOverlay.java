@@ -147,6 +147,11 @@ public final class BranchOverlay {
         return topmost(key, 0, read).filter(Layer::isRow);
     }
 
+    /** Whether this state has a row. */
+    public boolean has(Ref ref) {
+        return get(space -> space.row(ref)).isPresent();
+    }
+
     /** The entry of the topmost layer that has one. It can be a tombstone. */
     public Optional<Entry> topmost(Function<BranchKeys, Key> key) {
         return topmost(key, 0);
