@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which parts of two branches are the same, and which schema is the base of their merge. */
 class SchemaMergeTest {
@@ -161,6 +163,42 @@ class SchemaMergeTest {
         merge("staging", MAIN);
 
         assertThat(test.property(MAIN, "ann", "age")).isEqualTo(30L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mail: String",
+                "mail: String? @unique",
+                "post: String @unique @rename_from(\"mail\")"
+            })
+    void revertToBringsBackRulesAndNames(String later) {
+        test.migrate(MAIN, person("mail: String @unique"));
+        var earlier = new ViewAddress.AtCommit(test.graph.head(MAIN));
+        test.migrate(MAIN, person(later));
+
+        revertMainTo(earlier);
+
+        assertSchema(MAIN, person("mail: String @unique"));
+        assertThat(test.write(test.person("bob", "mail", "a")).toString()).contains("Person[ann]");
+    }
+
+    @Test
+    void adviceForDifferentRenamesKeepsTheValues() {
+        String renamed = "%s: String @rename_from(\"%s\")";
+        fork(MAIN, "dev");
+        test.migrate(MAIN, person(renamed.formatted("post", "mail")));
+        test.migrate("dev", person(renamed.formatted("email", "mail")));
+        test.commitTo("dev", test.person("bob", "email", "b"));
+
+        assertThatThrownBy(() -> merge("dev", MAIN))
+                .hasMessageContaining("'dev' and 'main' both renamed Person.mail")
+                .hasMessageContaining("on the first, rename email to post");
+        test.migrate("dev", person(renamed.formatted("post", "email")));
+        test.migrate("dev", person(renamed.formatted("post", "mail")));
+        merge("dev", MAIN);
+
+        assertThat(test.property(MAIN, "bob", "post")).isEqualTo("b");
     }
 
     @Test

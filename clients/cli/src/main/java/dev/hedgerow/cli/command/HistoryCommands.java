@@ -73,7 +73,7 @@ public final class HistoryCommands {
                 "  hedgerow history shop Customer C17",
             })
     int history(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(
                             arity = "1..2",
                             paramLabel = "TYPE KEY",
@@ -140,8 +140,8 @@ public final class HistoryCommands {
             footer = {
                 "",
                 "Reverting a COMMIT keeps later changes. With --to, the branch gets the rows that it had then.",
-                "A schema that has only grown stays. After a drop, a conversion or a stricter rule, the earlier",
-                "schema returns too.",
+                "A schema that has only grown stays. After a drop, a rename, a conversion or a changed rule, the",
+                "earlier schema returns too.",
                 "",
                 "Examples:",
                 "  hedgerow revert shop co_0f3k2m9x7c1ab --preview",

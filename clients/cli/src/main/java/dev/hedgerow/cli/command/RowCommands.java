@@ -393,7 +393,7 @@ public final class RowCommands {
 
     @Command(name = "log", description = "List the commits of a branch, newest first")
     int log(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Option(
                             names = {"-n", "--limit"},
                             paramLabel = "N",

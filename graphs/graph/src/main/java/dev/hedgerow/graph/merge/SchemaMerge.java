@@ -96,7 +96,7 @@ final class SchemaMerge {
             Reader reader, GraphContext graphContext, BranchRecord branch, int earlier) {
         RowMapper present = graphContext.rows(branch.schemaVersion());
         Schema then = graphContext.rows(earlier).schema();
-        if (hasOnlyGrown(then, present.schema())) {
+        if (hasOnlyGrown(then, present.schema()) && !hasLostNameOrRule(then, present.schema())) {
             return new Result(present.schema(), present, false, List.of());
         }
         Schema reverted =
@@ -274,6 +274,23 @@ final class SchemaMerge {
                 }
             }
         }
+    }
+
+    /** These steps read no rows, but queries and writers of the earlier state depend on them. */
+    private static boolean hasLostNameOrRule(Schema before, Schema after) {
+        return before.version() != after.version()
+                && Schemas.compare(before, after).stream()
+                        .anyMatch(step ->
+                                switch (step) {
+                                    case SchemaStep.RenameType _,
+                                            SchemaStep.RenameProperty _,
+                                            SchemaStep.DropConstraint _,
+                                            SchemaStep.RelaxConstraint _,
+                                            SchemaStep.RelaxCardinality _,
+                                            SchemaStep.AllowNull _ ->
+                                            true;
+                                    default -> false;
+                                });
     }
 
     private static boolean hasOnlyGrown(Schema before, Schema after) {

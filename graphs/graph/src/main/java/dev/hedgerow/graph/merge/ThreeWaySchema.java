@@ -166,6 +166,9 @@ final class ThreeWaySchema {
         }
         var a = (NodeType) our.get();
         var b = (NodeType) their.get();
+        if (base.get(number, Kind.NAME) instanceof String old) {
+            checkRename("", old, a.name(), b.name());
+        }
         return new NodeType(
                 number,
                 pick(Kind.NAME, a, b, NodeType::name),
@@ -198,6 +201,14 @@ final class ThreeWaySchema {
 
     private RowDefinition shape(EntityType ours, EntityType theirs) {
         String type = ours.name() + ".";
+        for (Property our : ours.properties()) {
+            if (base.all(ours.number(), Kind.PROPERTY).get(our.number()) instanceof Property old) {
+                theirs.shape()
+                        .find(our.number())
+                        .ifPresent(
+                                their -> checkRename(type, old.name(), our.name(), their.name()));
+            }
+        }
         boolean isTheirOrder = isTheirOrder(ours, theirs);
         List<Property> properties =
                 merged(
@@ -220,6 +231,16 @@ final class ThreeWaySchema {
                 constraints,
                 ours.shape().next().max(theirs.shape().next()),
                 conversions);
+    }
+
+    /** Applying one side's schema to the other would drop the part, so it needs its own advice. */
+    private static void checkRename(String owner, String old, String our, String their) {
+        if (!our.equals(old) && !their.equals(old) && !our.equals(their)) {
+            throw new BothChanged(
+                    "renamed " + owner + old,
+                    "on the first, rename %s to %s with @rename_from(\"%s\"). Next, apply the schema of the second to it"
+                            .formatted(their, our, their));
+        }
     }
 
     /** Whether only their side has reordered the properties, or has added any. */
