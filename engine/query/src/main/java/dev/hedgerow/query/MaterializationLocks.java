@@ -94,6 +94,19 @@ public final class MaterializationLocks {
     }
 
     /**
+     * Continues the fencing tokens of a graph in the one that replaces it. The lock is free there.
+     *
+     * @return the holder that has not released the lock, if any
+     */
+    public static Optional<String> inherit(Transaction tx, GraphId graph, GraphId successor) {
+        Row row = row(tx, graph);
+        if (row.fence() > 0) {
+            tx.put(QueryKeys.lock(successor), Tuple.record(List.of(row.fence())));
+        }
+        return row.holding().map(Lease::holder);
+    }
+
+    /**
      * Lets the transaction commit only while the claim is in force.
      *
      * @throws HedgerowException STALE_EPOCH if the claim was superseded or released, or has expired

@@ -62,7 +62,9 @@ record RestoreResource(Core core) {
         GraphResource graphs = core.catalog();
         if (at.isEmpty()) {
             return GraphViews.restored(
-                    graphs.loadDump(principal, name, dump, call.key()), Optional.of(backup));
+                    graphs.loadDump(principal, name, dump, call.key()),
+                    Optional.of(backup),
+                    List.of());
         }
         var restore = new UnlistedRestore(core, principal, name, at);
         String act = "load dump %s at %s".formatted(name, at.get());
@@ -70,7 +72,15 @@ record RestoreResource(Core core) {
                 restore.cleaningUp(() ->
                         graphs.load(
                                 principal, name, call.key(), act, run -> restore.stage(dump, run))),
-                Optional.of(backup));
+                Optional.of(backup),
+                List.of(onlyMain(at.get())));
+    }
+
+    private static Graph.Omission onlyMain(Instant time) {
+        return new Graph.Omission(
+                "time",
+                "Only main, with its checks and stored queries, returns to %s. Other branches and a pinned release are those of the backup: readers see that release until you promote another"
+                        .formatted(time));
     }
 
     private BackupSeries series(Principal principal, String name) {
@@ -148,6 +158,7 @@ record RestoreResource(Core core) {
                         principal,
                         graph,
                         choose(series, body.backup(), at, ownBackups(graph.id())),
+                        at,
                         body.allowErased().orElse(false));
         // before the erased data gets into the files again
         var _ = core.store().transact(plan::undoneErasure);
@@ -207,7 +218,11 @@ record RestoreResource(Core core) {
 
     /** A restore in place that is authorized. */
     private record Plan(
-            Principal principal, CatalogEntry graph, String backup, boolean allowsErased) {
+            Principal principal,
+            CatalogEntry graph,
+            String backup,
+            Optional<Instant> at,
+            boolean allowsErased) {
         /**
          * The time of the last erasure, if the backup is older.
          *
@@ -241,6 +256,7 @@ record RestoreResource(Core core) {
                         "later changes",
                         "Commits, branches, tags, reviews and releases after %s are only in the deleted graph %s"
                                 .formatted(BackupSeries.time(plan.backup()), graph.id())));
+        plan.at().map(RestoreResource::onlyMain).ifPresent(omitted::add);
         omitted.add(new Graph.Omission("approvals", "Open reviews must be approved again"));
         erased.ifPresent(time ->
                 omitted.add(

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.MaterializationLocks;
 import dev.hedgerow.query.Releases;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -54,6 +55,17 @@ public final class GraphParts {
         @Override
         public long redact(GraphId graph, Erasure.Mentions mentions, CommitTimestamp upTo) {
             return new TextEraser(store, upTo).redact(Releases.texts(graph), mentions.texts());
+        }
+
+        @Override
+        public List<Omission> replaced(Transaction tx, CatalogEntry graph, GraphId successor) {
+            return MaterializationLocks.inherit(tx, graph.id(), successor).stream()
+                    .map(holder ->
+                            new Omission(
+                                    "lock",
+                                    "'%s' no longer holds the materialization lock: acquire it again"
+                                            .formatted(holder)))
+                    .toList();
         }
     }
 

@@ -305,7 +305,8 @@ public final class GraphResource {
     private dev.hedgerow.api.Graph loadDump(Call call, OfGraph request) {
         return GraphViews.restored(
                 loadDump(call.principal(), request.graph(), call.stream(), call.key()),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /**

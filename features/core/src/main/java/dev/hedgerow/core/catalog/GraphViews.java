@@ -63,9 +63,14 @@ public final class GraphViews {
     /**
      * A new graph from a dump or a backup. The original can be on another server, so the report
      * lists what no dump has, whether or not the original had it.
+     *
+     * @param more what else this restore has not carried over
      */
-    public static Graph restored(GraphResource.Summary summary, Optional<String> backup) {
-        return graph(summary).with(new Graph.Restored(backup, Optional.empty(), NOT_IN_DUMPS));
+    public static Graph restored(
+            GraphResource.Summary summary, Optional<String> backup, List<Graph.Omission> more) {
+        var omitted = new ArrayList<>(NOT_IN_DUMPS);
+        omitted.addAll(more);
+        return graph(summary).with(new Graph.Restored(backup, Optional.empty(), omitted));
     }
 
     public static Release.Freshness freshness(Freshness freshness) {

@@ -207,6 +207,19 @@ final class RestoreInPlaceTest {
     }
 
     @Test
+    void lockIsReportedAsLostAndItsFenceKeepsGrowing() {
+        server.towns("shop");
+        backUp();
+        Map<String, Object> request = Map.of("holder", "loader", "leaseMs", 600_000);
+        long fence = ok(server.post(SHOP + "/lock", request)).json().findValue("fence").asLong();
+
+        assertThat(omitted(restore())).contains("lock");
+
+        assertThat(ok(server.post(SHOP + "/lock", request)).json().findValue("fence").asLong())
+                .isGreaterThan(fence);
+    }
+
+    @Test
     void restoreNeedsAnAdministratorOfAllBranchesAndABackupOfTheSameGraph() {
         server.towns("shop");
         String foreign = backUp();
@@ -248,8 +261,10 @@ final class RestoreInPlaceTest {
         backUp();
         ok(server.post(SHOP + "/rename", Map.of("name", "store")));
 
-        ok(server.post("/v1/graphs/store/restore", Map.of("formerName", "shop", "at", time)));
+        Answer restored =
+                server.post("/v1/graphs/store/restore", Map.of("formerName", "shop", "at", time));
 
+        assertThat(omitted(restored)).contains("time");
         assertThat(towns(server, "store")).isEqualTo("A B");
     }
 
