@@ -13,6 +13,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.MergeRequest.Source;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.schema.Schemas;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +46,15 @@ final class DeletionMergeTest {
     private static final String NODES =
             "MERGE (a:Account {name: 'mallory'}) MERGE (r:Role {name: 'root'})";
     private static final String GRANT = NODES + " MERGE (a)-[:HAS]->(r)";
+    private static final String GENERATED =
+            """
+            node Account { name: String }
+            node Role { name: String @key }
+            edge HAS: Account -> Role %s { level: I64? }
+            """;
+    private static final String LINK = NODES + " CREATE (a)-[:HAS]->(r)";
+    private static final String CREATE =
+            "MERGE (r:Role {name: 'root'}) CREATE (:Account {name: 'mallory'})-[:HAS]->(r)";
     private static final String REVOKE = "MATCH ()-[r:HAS]->() DELETE r";
     private static final String REMOVE = "MATCH (a:Account) DETACH DELETE a";
     private static final String CLEAR = "MATCH (n) DETACH DELETE n";
@@ -92,10 +103,15 @@ final class DeletionMergeTest {
 
     /** Prepares a deletion and a re-index, and returns the merge into main that combines them. */
     private static MergeRequest prepare(OpenStore test, Route route, Case given) {
-        test.run("main", GRANT);
+        return prepare(test, route, given, GRANT, GRANT);
+    }
+
+    private static MergeRequest prepare(
+            OpenStore test, Route route, Case given, String grant, String again) {
+        test.run("main", grant);
         test.run("main", given.deletion());
         CommitTimestamp before = test.graph().head("main");
-        test.run("main", GRANT);
+        test.run("main", grant);
         CommitTimestamp creation = test.graph().head("main");
         test.graph().createBranch(CreateBranch.of("dev", "ann"));
         boolean isReversed = route == Route.MERGE_INTO_DELETION;
@@ -113,7 +129,7 @@ final class DeletionMergeTest {
             test.run(isReversed ? "main" : "dev", given.deletion());
         }
         test.run(isReversed ? "dev" : "main", given.reindex());
-        test.run(isReversed ? "dev" : "main", GRANT);
+        test.run(isReversed ? "dev" : "main", again);
         return switch (route) {
             case PICK_OF_DELETION -> ofCommit(test.graph().head("dev"), Source.CHERRY_PICK);
             case REVERT_OF_CREATION -> ofCommit(creation, Source.REVERT);
@@ -174,6 +190,147 @@ final class DeletionMergeTest {
             MergeRequest merge = prepare(test, route, given);
             assertMerges(test, merge, given.deletion().equals(REMOVE) ? 0 : 1, 0);
         }
+    }
+
+    /** A right that is created again under another id, with the number of its conflicts. */
+    private record Copy(String schema, String grant, String again, Case given, int conflicts) {}
+
+    private static List<Copy> copies() {
+        String multi = GENERATED.formatted("@multi");
+        var ofEdge = new Case(REVOKE, REVOKE);
+        var ofNode = new Case(REMOVE, CLEAR);
+        return List.of(
+                new Copy(Schemas.OPEN, GRANT, LINK, ofEdge, 1),
+                new Copy(Schemas.OPEN, LINK, GRANT, ofEdge, 1),
+                new Copy(Schemas.OPEN, LINK, LINK, new Case(REVOKE, CLEAR), 1),
+                new Copy(Schemas.OPEN, GRANT, CREATE, new Case(REVOKE, REMOVE), 1),
+                new Copy(Schemas.OPEN, LINK, LINK, ofNode, 2),
+                new Copy(Schemas.OPEN, CREATE, CREATE, ofNode, 2),
+                new Copy(multi, LINK, LINK, ofEdge, 1),
+                new Copy(multi, CREATE, CREATE, ofNode, 2),
+                new Copy(GENERATED.formatted(""), GRANT, CREATE, new Case(REVOKE, REMOVE), 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void deletionConflictsWithAnEqualRowUnderANewIdUntilASideIsChosen(Route route) {
+        int combination = route.ordinal();
+        for (Copy copy : copies()) {
+            for (boolean takesTheirs : List.of(true, false)) {
+                // the short tier runs each combination on one route
+                if (combination++ % Route.values().length >= Scale.of(Route.values().length)) {
+                    continue;
+                }
+                OpenStore test = create(copy.schema());
+                MergeRequest merge = prepare(test, route, copy.given(), copy.grant(), copy.again());
+                assertThat(conflicts(test, merge))
+                        .as("%s", copy)
+                        .hasSize(copy.conflicts())
+                        .allMatch(each -> each.kind() == MergeConflict.Kind.DELETED_AND_CHANGED);
+                assertThat(test.graph().merge(merge))
+                        .isInstanceOfSatisfying(
+                                MergeOutcome.Conflicts.class,
+                                found -> assertThat(found.total()).isEqualTo(copy.conflicts()));
+
+                boolean deletes = takesTheirs != (route == Route.MERGE_INTO_DELETION);
+                Resolution side = takesTheirs ? new Resolution.Theirs() : new Resolution.Ours();
+                int accounts = deletes && copy.given().deletion().equals(REMOVE) ? 0 : 1;
+                assertMerges(test, merge.otherwise(side), accounts, deletes ? 0 : 1);
+                if (merge.source() == Source.BRANCH) {
+                    assertThat(test.graph().merge(merge)).isInstanceOf(MergeOutcome.UpToDate.class);
+                    assertThat(test.graph().merge(MergeRequest.of("main", "dev", "ann")))
+                            .isInstanceOfAny(
+                                    MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
+                    assertThat(test.run("dev", "RETURN COUNT { ()-[:HAS]->() }"))
+                            .hasToString(deletes ? "[[0]]" : "[[1]]");
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void discardedCopyOfANodeTakesItsOtherRelationshipsAlong(Route route) {
+        OpenStore test = create(Schemas.OPEN);
+        String again = CREATE + " WITH r MATCH (a:Account) CREATE (a)<-[:HAS {level: 1}]-(r)";
+        MergeRequest merge = prepare(test, route, new Case(REMOVE, REMOVE), CREATE, again);
+        assertThat(conflicts(test, merge))
+                .extracting(MergeConflict::problem)
+                .hasSize(2)
+                .allMatch(problem -> problem.contains("created again under a new id"))
+                .anyMatch(problem -> problem.endsWith("the choice includes its 2 edges"));
+        Resolution deletion =
+                route == Route.MERGE_INTO_DELETION
+                        ? new Resolution.Ours()
+                        : new Resolution.Theirs();
+        assertThat(test.graph().merge(merge.otherwise(new Resolution.Base())))
+                .isNotInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
+        assertMerges(test, merge.otherwise(deletion), 0, 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void copyOfARelationshipAtADeletedNodeHasOneConflict(Route route) {
+        OpenStore test = create(Schemas.OPEN);
+        MergeRequest merge = prepare(test, route, new Case(REMOVE, REVOKE), LINK, LINK);
+        boolean isReversed = route == Route.MERGE_INTO_DELETION;
+        // an edge of the target branch also gives its deleted node a conflict
+        assertThat(test.graph().merge(merge))
+                .isInstanceOfSatisfying(
+                        MergeOutcome.Conflicts.class,
+                        found -> assertThat(found.total()).isEqualTo(isReversed ? 1 : 2));
+        Resolution deletion = isReversed ? new Resolution.Ours() : new Resolution.Theirs();
+        assertMerges(test, merge.otherwise(deletion), 0, 0);
+    }
+
+    /** Both branches delete all rights of the base, and create some again. */
+    @ParameterizedTest
+    @CsvSource({"1, 0, 0, 0", "1, 1, 1, 0", "1, 2, 1, 0", "1, 3, 0, 3", "2, 2, 1, 1", "2, 0, 1, 1"})
+    void copiesConflictIfTheOtherSideHasFewerThanTheBase(
+            int base, int ours, int theirs, int conflicts) {
+        OpenStore test = create(GENERATED.formatted("@multi"));
+        String links = NODES + " WITH a, r UNWIND range(1, %d) AS i CREATE (a)-[:HAS]->(r)";
+        test.run("main", links.formatted(base));
+        test.graph().createBranch(CreateBranch.of("dev", "ann"));
+        test.run("main", REVOKE);
+        test.run("main", links.formatted(ours));
+        test.run("dev", REVOKE);
+        test.run("dev", links.formatted(theirs));
+        assertThat(conflicts(test, MERGE)).hasSize(conflicts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                NODES + " CREATE (a)-[:HAS {level: 1}]->(r)",
+                NODES + " CREATE (a)<-[:HAS]-(r)",
+                CREATE
+            })
+    void rowWithOtherValuesOrEndsIsNoCopy(String other) {
+        OpenStore test = create(Schemas.OPEN);
+        MergeRequest merge = prepare(test, Route.MERGE_OF_DELETION, CASES.getFirst(), LINK, other);
+        assertMerges(test, merge, other.equals(CREATE) ? 2 : 1, 1);
+    }
+
+    @Test
+    void copyIsFoundWithSeveralMergeBases() {
+        OpenStore test = create(Schemas.OPEN);
+        test.run("main", LINK);
+        for (String branch : List.of("dev", "one", "two")) {
+            test.graph().createBranch(CreateBranch.of(branch, "ann"));
+        }
+        for (String feature : List.of("one", "two")) {
+            test.run(feature, "CREATE (:Note)");
+            for (String into : List.of("main", "dev")) {
+                assertThat(test.graph().merge(MergeRequest.of(feature, into, "ann")))
+                        .isInstanceOf(MergeOutcome.Merged.class);
+            }
+        }
+        test.run("dev", REVOKE);
+        test.run("main", REVOKE);
+        test.run("main", LINK);
+        assertThat(conflicts(test, MERGE)).hasSize(1);
+        assertMerges(test, MERGE.otherwise(new Resolution.Theirs()), 1, 0);
     }
 
     @Test

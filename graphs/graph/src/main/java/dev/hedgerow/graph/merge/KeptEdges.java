@@ -36,7 +36,7 @@ final class KeptEdges {
     /** Whether the row is a node that exactly one side has deleted, or can have deleted. */
     static boolean isDeletedOnOneSide(MergeBase.State base, RowVersions row) {
         return row.ref() instanceof NodeRef
-                && (row.base() != null || base.isVirtual())
+                && (row.base() != null || row.isRecreated() || base.isVirtual())
                 && (row.ours() == null) != (row.theirs() == null);
     }
 

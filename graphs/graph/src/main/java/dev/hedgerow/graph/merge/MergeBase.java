@@ -269,7 +269,14 @@ public final class MergeBase {
         VersionVector since =
                 best.stream().map(Candidate::known).reduce(ours, VersionVector::common);
         // Most of these rows are equal on both branches, and then no base has to be read.
-        return eachChanged(since, ref -> isSame(ref, target) || more.test(ref));
+        return eachChanged(
+                since, ref -> (isSame(ref, target) && !isDeleted(ref)) || more.test(ref));
+    }
+
+    /** Whether the merged branch lacks a row of a base, which {@link RecreatedRows} must see. */
+    private boolean isDeleted(Ref ref) {
+        return stored(merged, ref) == null
+                && best.stream().anyMatch(base -> stored(base.layers(), ref) != null);
     }
 
     private boolean eachChanged(VersionVector since, Predicate<Ref> more) {

@@ -53,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link DeletedNodeConflicts} reads these, and finds the deleted nodes that still have
  *       edges.
  *   <li>{@link #revise} records <i>revisions</i>: the edges that stay because their node does
- *       ({@link KeptEdges}), and the marker rows of {@link Incarnations}.
+ *       ({@link KeptEdges}), the {@link RecreatedRows} that lose against a deletion, and the marker
+ *       rows of {@link Incarnations}.
  * </ol>
  *
  * <p>{@link #of} and {@link #byTarget} merge both rounds on read, and a revision replaces the
@@ -84,11 +85,14 @@ final class MergeDecisions implements AutoCloseable {
     /** The nodes that one side has deleted, and that the first round keeps. */
     private final SortedRecords keptNodes;
 
-    /** The rows of {@link Incarnations} to insert. The first round finds them in any order. */
-    private final ExternalSorter markers;
+    /** Revisions of nodes, which are found in any order: markers, and discarded copies. */
+    private final ExternalSorter revisedNodes;
+
+    private final RecreatedRows recreated;
 
     private boolean deletesNodes;
     private long comparedRows;
+    private long examinedRows;
 
     /**
      * The records of one round, in the form of {@link LoadedRow}.
@@ -122,7 +126,8 @@ final class MergeDecisions implements AutoCloseable {
         decisions = new Round(limits.folder());
         revisions = new Round(limits.folder());
         keptNodes = new SortedRecords(limits.folder());
-        markers = newSorter();
+        revisedNodes = newSorter();
+        recreated = new RecreatedRows(inputs.states(), threeWayMerge, keptEdges, limits);
     }
 
     private ExternalSorter newSorter() {
@@ -158,7 +163,7 @@ final class MergeDecisions implements AutoCloseable {
 
     private void addMarker(NodeRef marker) {
         byte[] row = inputs.rows().encode(marker, Incarnations.row(marker));
-        markers.add(LoadedRow.key(marker), LoadedRow.value(Change.Kind.INSERTED, row));
+        revisedNodes.add(LoadedRow.key(marker), LoadedRow.value(Change.Kind.INSERTED, row));
     }
 
     /**
@@ -230,6 +235,7 @@ final class MergeDecisions implements AutoCloseable {
             var base = inputs.base().read(state -> converted(state, ref, lookUp(state, row)));
             var ours = converted(inputs.ours(), ref, stored);
             var theirs = converted(inputs.theirs(), ref, lookUp(inputs.theirs(), row));
+            recreated.observe(ref, base, ours, theirs);
             RowVersions versions = inputs.states().versions(ref, base, ours, theirs);
 
             Map<Integer, Object> merged = threeWayMerge.merge(versions);
@@ -307,11 +313,28 @@ final class MergeDecisions implements AutoCloseable {
      *     because of their edges
      */
     void revise(LoadedTypes types, Function<LoadedType, PeekingCursor> restoredNodes) {
-        copyDistinct(markers, types.nodes(), LoadedType::sortPrefix, revisions.rows());
         var edgeTypes = new HashMap<Integer, LoadedType>();
         types.edges().forEach(type -> edgeTypes.put(type.type().number(), type));
         try (var bySource = newSorter();
                 var byTarget = newSorter()) {
+            recreated.resolve(
+                    inputs::eachChanged,
+                    () -> reportProgress(++examinedRows),
+                    ref -> {
+                        byte[] value =
+                                inputs.ours().has(ref)
+                                        ? LoadedRow.value(Change.Kind.DELETED, KEY_ONLY)
+                                        : CANCELLED;
+                        var revision = new KeyedBytes(LoadedRow.key(ref), value);
+                        if (ref instanceof EdgeRef) {
+                            LoadedType type = Objects.requireNonNull(edgeTypes.get(ref.type()));
+                            bySource.add(revision.key(), value);
+                            byTarget.add(LoadedRow.read(type, revision).byTarget(), value);
+                        } else {
+                            revisedNodes.add(revision.key(), value);
+                        }
+                    });
+            copyDistinct(revisedNodes, types.nodes(), LoadedType::sortPrefix, revisions.rows());
             BiConsumer<EdgeRef, Map<Integer, Object>> keep =
                     (edge, values) -> {
                         LoadedType type = Objects.requireNonNull(edgeTypes.get(edge.type()));
@@ -447,8 +470,9 @@ final class MergeDecisions implements AutoCloseable {
     public void close() {
         try (decisions;
                 revisions;
-                keptNodes) {
-            markers.close();
+                keptNodes;
+                recreated) {
+            revisedNodes.close();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.merge;
 
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -27,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  * the changed keys and the edges of deleted nodes, whatever the size of the graph.
  *
  * <p>{@link ThreeWayMerge} sees one row at a time, but edges need their nodes. So {@link #apply}
- * has three steps:
+ * has four steps:
  *
  * <ol>
  *   <li>Each changed row is merged.
  *   <li>A deleted node that still has edges is a conflict: the node stays, or these edges are
  *       deleted.
+ *   <li>A row that was created again under a new id is a conflict if the other side has deleted the
+ *       original ({@link RecreatedRows}).
  *   <li>A new edge without one of its ends is a conflict, and a node that stays against a deletion
  *       keeps its edges ({@link KeptEdges}).
  * </ol>
@@ -45,6 +48,9 @@ public final class MergePlan {
     /** The reason of a conflict: an end of an edge that was added there is missing. */
     static final String END_LOST = "it was added there, and one of its ends was deleted here";
 
+    /** A merge becomes a large one if {@link RecreatedRows} examines more rows than this. */
+    private static final int EXAMINED_MAX = 100_000;
+
     private final MergeSides sides;
     private final MergeBase.State base;
     private final BranchOverlay theirs;
@@ -53,6 +59,7 @@ public final class MergePlan {
     private final RowMapper rowMapper;
     private final MergeSchemas schemas;
     private final ThreeWayMerge threeWayMerge;
+    private final LoadRequest.Limits limits;
     private final LongConsumer memory;
     private final KeptEdges keptEdges;
     private final Map<Ref, RowVersions> versions = new LinkedHashMap<>();
@@ -64,13 +71,14 @@ public final class MergePlan {
     private final Map<Ref, @Nullable Map<Integer, Object>> theirRows = new HashMap<>();
 
     private long bytesLeft;
+    private int examinedRows;
 
     MergePlan(
             MergeSides sides,
             ChangeSet changeSet,
             ChangeSetReader ours,
             ThreeWayMerge threeWayMerge,
-            long bytesMax,
+            LoadRequest.Limits limits,
             LongConsumer memory) {
         this.memory = memory;
         this.sides = sides;
@@ -82,7 +90,8 @@ public final class MergePlan {
         this.rowMapper = sides.rows();
         this.schemas = sides.schemas();
         this.threeWayMerge = threeWayMerge;
-        bytesLeft = bytesMax;
+        this.limits = limits;
+        bytesLeft = limits.transactionBytes();
     }
 
     /** The changes do not fit into one transaction. */
@@ -104,12 +113,15 @@ public final class MergePlan {
         }
         var markers = new LinkedHashSet<NodeRef>();
         threeWayMerge.onJoin(markers::add);
-        for (Ref ref : changed) {
-            if (rowMapper.schema().find(ref.type()).isPresent()) {
-                mergeRow(ref, isUnmoved);
+        try (var recreated = new RecreatedRows(sides, threeWayMerge, keptEdges, limits)) {
+            for (Ref ref : changed) {
+                if (rowMapper.schema().find(ref.type()).isPresent()) {
+                    mergeRow(ref, isUnmoved, recreated);
+                }
             }
+            resolveDeletedNodes();
+            recreated.resolve(changed::forEach, this::countExamined, this::discard);
         }
-        resolveDeletedNodes();
         for (RowVersions row : versions.values()) {
             if (row.ref() instanceof EdgeRef edge) {
                 checkEnds(row, edge);
@@ -125,7 +137,20 @@ public final class MergePlan {
         }
     }
 
-    private void mergeRow(Ref ref, boolean isUnmoved) {
+    /** The target's log can be much longer than the changes that are merged. */
+    private void countExamined() {
+        if (++examinedRows > EXAMINED_MAX) {
+            throw new TooLarge();
+        }
+    }
+
+    private void discard(Ref ref) {
+        StagedEntity entry = ours.take(ref, LoadedRow.MERGE_LOCATION);
+        charge(Sizes.of(ref.tuple()) + Sizes.of(entry.before()));
+        changeSet.set(entry, null);
+    }
+
+    private void mergeRow(Ref ref, boolean isUnmoved, RecreatedRows recreated) {
         charge(Sizes.of(ref.tuple()));
         StagedEntity entry = ours.take(ref, LoadedRow.MERGE_LOCATION);
         charge(Sizes.of(entry.before()));
@@ -138,6 +163,7 @@ public final class MergePlan {
         }
         Map<Integer, Object> common =
                 isUnmoved ? entry.before() : base.read(state -> read(state, ref));
+        recreated.observe(ref, common, entry.before(), their);
         var row = sides.versions(ref, common, entry.before(), their);
         versions.put(ref, row);
         changeSet.set(entry, threeWayMerge.merge(row));

@@ -67,9 +67,13 @@ record MergeSides(
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> our,
             @Nullable Map<Integer, Object> their) {
-        return new Incarnations(
-                        row -> base(row, rows().schema()), ours, theirs, rows(), inherited, ref)
+        return new Incarnations(this::base, ours, theirs, rows(), inherited, ref)
                 .aligned(recomputed(ref, rows().schema(), before), our, their);
+    }
+
+    /** The row of the base, in the schema after the merge. */
+    @Nullable Map<Integer, Object> base(Ref ref) {
+        return base(ref, rows().schema());
     }
 
     private @Nullable Map<Integer, Object> base(Ref ref, Schema to) {
@@ -118,6 +122,11 @@ record MergeSides(
         return row;
     }
 
+    /** The row of a state, in the schema after the merge. */
+    @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref) {
+        return read(state, ref, rows().schema());
+    }
+
     private @Nullable Map<Integer, Object> read(BranchOverlay state, Ref ref, Schema to) {
         return state.get(space -> space.row(ref))
                 .map(entry -> schemas.read(state, ref, entry.value(), to))
@@ -161,7 +170,8 @@ record MergeSides(
         }
     }
 
-    private void eachDifferent(BranchOverlay side, Consumer<Ref> row) {
+    /** The rows that can differ between a side and the base. Rows can repeat. */
+    void eachDifferent(BranchOverlay side, Consumer<Ref> row) {
         Predicate<Ref> all =
                 ref -> {
                     row.accept(ref);

@@ -316,8 +316,9 @@ public final class Merger {
         /** Fills the change set. Returns the changes of the other branch, empty if it has none. */
         Set<Ref> plan(LongConsumer memory) {
             Set<Ref> changed = changedKeys(source::eachChanged, memory);
-            long bytesMax = graphContext.loads().transactionBytes();
-            var plan = new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax, memory);
+            var plan =
+                    new MergePlan(
+                            sides, changeSet, reader, threeWayMerge, graphContext.loads(), memory);
             // A read of the head through the transaction would conflict with every writer.
             CommitTimestamp head = BranchOverlay.snapshot(graphContext, into, tx).head();
             boolean isUnmoved =

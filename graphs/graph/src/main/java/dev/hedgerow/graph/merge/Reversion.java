@@ -188,7 +188,7 @@ public final class Reversion {
                                 reader,
                                 new ThreeWayMerge(
                                         sides, merge, violations, MergePreview.Page.FIRST),
-                                graphContext.loads().transactionBytes(),
+                                graphContext.loads(),
                                 memory)
                         .apply(
                                 Merger.changedKeys(

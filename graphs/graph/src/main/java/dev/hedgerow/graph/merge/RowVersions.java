@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param areTwo whether ours and theirs are two entities with one id; see {@link Incarnations}
  * @param joins the ids of the rows that record that ours and theirs have become one entity
  * @param isRecreated whether one side has deleted the entity of the base, and the other has deleted
- *     it and created another one with its id
+ *     it and created another one with its id. For a copy under a new id, see {@link RecreatedRows},
+ *     there is no base.
  */
 record RowVersions(
         Ref ref,

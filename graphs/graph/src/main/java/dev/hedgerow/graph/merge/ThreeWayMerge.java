@@ -161,12 +161,9 @@ final class ThreeWayMerge {
             return theirs;
         }
         if (ours == null || theirs == null) {
-            String change = row.isRecreated() ? "deleted and created again" : "changed";
             String problem =
-                    (ours == null
-                                    ? "it was deleted here and %s there"
-                                    : "it was %s here and deleted there")
-                            .formatted(change);
+                    againstDeletion(
+                            row, row.isRecreated() ? "deleted and created again" : "changed");
             return switch (wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem)) {
                 case Resolution.Theirs _ -> theirs;
                 case Resolution.Base _ -> base;
@@ -176,6 +173,24 @@ final class ThreeWayMerge {
         return rowMapper.of(row.ref()).isOpen()
                 ? byName(row, ours, theirs, row.areTwo())
                 : properties(row, ours, theirs);
+    }
+
+    private static String againstDeletion(RowVersions row, String change) {
+        return row.ours() == null
+                ? "it was deleted here and %s there".formatted(change)
+                : "it was %s here and deleted there".formatted(change);
+    }
+
+    /**
+     * Whether a row of {@link RecreatedRows} loses against the deletion of its original. Without a
+     * resolution, the conflict is recorded.
+     */
+    boolean discardsRecreated(RowVersions row) {
+        String problem = againstDeletion(row, "deleted and created again under a new id");
+        Resolution.Choice choice = wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem);
+        return row.ours() == null
+                ? choice instanceof Resolution.Ours
+                : choice instanceof Resolution.Theirs;
     }
 
     private boolean settleCollision(RowVersions row, String problem) {

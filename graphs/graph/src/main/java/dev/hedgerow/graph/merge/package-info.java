@@ -26,7 +26,8 @@
  *
  * <p>A {@link VersionVector} says which commits a state contains. A merge of a branch raises that
  * of the target, so the next one has a later base. A cherry-pick or revert does not. In open
- * graphs, {@link Incarnations} decides whether two rows with one id are one entity.
+ * graphs, {@link Incarnations} decides whether two rows with one id are one entity. {@link
+ * RecreatedRows} finds the deleted rows that the other side has created again under a new id.
  *
  * <h2>Order of calls</h2>
  *
