@@ -152,6 +152,7 @@ final class FeatureModelTest {
                                     this::restoreBackup,
                                     () -> feed.changeSchema(open),
                                     feed::restore,
+                                    feed::restoreInPlace,
                                     this::move));
             for (int round = 0; round < Scale.of(10, 1); round++) {
                 Collections.shuffle(steps, random);

@@ -215,4 +215,17 @@ final class FeedModel {
         done(server, server.delete(restored + "?purge=true"));
         run("main", "MATCH (p:P {k: 'lost'}) DELETE p");
     }
+
+    /** The graph itself returns to a backup, and loses a commit that the consumer has read. */
+    void restoreInPlace() {
+        done(server, post("/backup", Map.of()));
+        String lost = run("main", "CREATE (:P {k: 'lost', mail: 'lost', name: 'lost', v: 1})");
+        consumer.catchUp();
+
+        post("/restore", Map.of());
+
+        assertThat(server.get(SHOP + "/feed?after=" + lost).code()).isEqualTo("commit_not_found");
+        consumer.requireSnapshot();
+        consumer.catchUp();
+    }
 }

@@ -349,7 +349,7 @@ class ReviewTest {
         apply("main", schema.replace("people: I64?", "size: I64? @rename_from(\"people\")"));
         assertThat(server.get(TOWNS + "/reviews").json().get("reviews")).hasSize(1);
         assertThat(server.get(review).json().at("/effect/violations/0/problem").asString())
-                .contains("apply one schema to both");
+                .contains("rename inhabitants to size with @rename_from");
         assertThat(server.post(review + "/merge", Map.of()).code()).isEqualTo("wrong_state");
     }
 
