@@ -77,12 +77,14 @@ def main(home: Path, scratch: Path) -> None:
     data = scratch / "data"
     command = ["up", "--managed", "--data", str(data), "--port", "0", "--bolt-port", "0"]
     os.environ["HEDGEROW_DISTRIBUTION"] = str(home)
+    os.environ["HOME"] = os.environ["USERPROFILE"] = str(scratch)
+    inherited = {"PATH", "SYSTEMROOT", "HOME", "USERPROFILE"} & {*os.environ}
 
     def start(options: str) -> subprocess.Popen[bytes]:
         options += " -XX:AOTConfiguration=recorded -XX:+UnlockDiagnosticVMOptions"
         # Adapters are machine code for this CPU, which another one may not be able to run.
         options += " -XX:-AOTAdapterCaching"
-        environment = {name: os.environ[name] for name in {"PATH", "SYSTEMROOT"} & {*os.environ}}
+        environment = {name: os.environ[name] for name in inherited}
         environment["HEDGEROW_JAVA_OPTS"] = options
         return _platform.start(command, environment, sys.stderr.buffer)
 

@@ -177,9 +177,9 @@ const browser = await chromium.launch({
 try {
     await photographMemory(browser);
     const model = ["--embedding-models", "Xenova/all-MiniLM-L6-v2"];
-    const link = await start("listening on", "up", "--port", "0", "--data", data, ...model);
+    await start("listening on", "up", "--port", "0", "--data", data, ...model);
     loadFlights();
-    await photograph(browser, link, propose());
+    await photograph(browser, hedgerow("console").match(/\S+#code=\S+/)[0], propose());
 } finally {
     await browser.close();
     started.forEach(({ command }) => command.kill());

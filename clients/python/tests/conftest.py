@@ -72,6 +72,12 @@ class Node:
         self.url = log.read_text().split("listening on ")[1].split()[0]
         self.port = int(self.url.rpartition(":")[2])
 
+    def connect(self) -> hedgerow.Client:
+        """Connects as the user who runs the server."""
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setenv("HOME", str(self.home))
+            return hedgerow.connect(data=self.data)
+
     def kill(self) -> None:
         self.process.kill()
         self.process.wait()
@@ -98,7 +104,7 @@ def _environment(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.fixture(scope="session")
 def db(node: Node) -> Iterator[hedgerow.Client]:
-    with hedgerow.connect(data=node.data) as client:
+    with node.connect() as client:
         yield client
 
 

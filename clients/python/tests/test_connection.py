@@ -47,6 +47,22 @@ def test_several_local_nodes_are_not_guessed(
         assert len(db.urls) == 2
 
 
+@pytest.mark.parametrize("pid", [1, None, "../../planted"])
+def test_cloned_repository_cannot_choose_the_server(
+    node: Node, monkeypatch: pytest.MonkeyPatch, tmp_path: Path, pid: int | str | None
+) -> None:
+    planted = {"url": "http://127.0.0.1:1", "data": "hedgerow-data", "pid": pid or node.process.pid}
+    monkeypatch.chdir(tmp_path)
+    Path("hedgerow-data").mkdir()
+    for file in Path("hedgerow-data/node.json"), node.home / "planted.json":
+        file.write_text(json.dumps(planted))
+
+    with hedgerow.connect() as db:
+        assert db.urls == (node.url,)
+    with pytest.raises(hedgerow.UnavailableError, match="No server runs"):
+        hedgerow.connect(data="hedgerow-data")
+
+
 def test_wrong_token(node: Node) -> None:
     with pytest.raises(hedgerow.AccessError, match="token") as caught:
         hedgerow.connect(node.url, token="wrong")
@@ -70,7 +86,7 @@ def test_tls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     subprocess.run([launcher, "cluster", "init", "--data", str(data), *address], check=True)
     node = Node(tmp_path, "--tls")
     try:
-        with hedgerow.connect(data=data) as db:  # its certificate is in the data folder
+        with node.connect() as db:  # its certificate is in the data folder
             assert db.urls == (node.url,)
             assert node.url.startswith("https:")
         token = (data / "token").read_text()

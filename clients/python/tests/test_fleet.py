@@ -19,7 +19,7 @@ def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
         (tmp_path / name).mkdir()
     nodes = [Node(tmp_path / "control")]
     try:
-        with hedgerow.connect(data=nodes[0].data) as db:
+        with nodes[0].connect() as db:
             fleet = db.fleet
             assert fleet.set_tier("small", slots=5) in fleet.tiers()
             token = str(fleet.create_cell("east").token)
@@ -72,7 +72,7 @@ def test_operator_upgrades_a_cluster_and_rotates_a_key(tmp_path: Path) -> None:
     subprocess.run([str(DISTRIBUTION / "bin/hedgerow"), "cluster", "init", *flags], check=True)
     node = Node(tmp_path)
     try:
-        with hedgerow.connect(data=node.data) as db:
+        with node.connect() as db:
             cluster = db.fleet.cluster()
             (member,) = cluster.members
             assert db.fleet.upgrade_cluster().format == cluster.format

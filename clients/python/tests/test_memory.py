@@ -43,7 +43,7 @@ def test_facts_are_remembered_replaced_and_forgotten(db: hedgerow.Client) -> Non
 
 def test_agents_share_reviewed_facts_of_their_scope(db: hedgerow.Client, node: Node) -> None:
     graph = db.create_graph("team-memory")
-    with hedgerow.connect(data=node.data) as client:
+    with node.connect() as client:
         robin = client.memory("team-memory", agent="robin", scope="shop")
         robin.remember("Run pnpm test.", {"text": "Be brief.", "everywhere": True})
         assert texts(client.memory("team-memory", agent="wren", scope="shop").recall()) == []

@@ -32,18 +32,14 @@ def _distribution(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="module")
-def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[hedgerow.LocalClient]:
+def shared(node: Node) -> Iterator[hedgerow.LocalClient]:
     """Opened with surroundings that must not apply."""
-    home = tmp_path_factory.mktemp("home")
-    (home / "hedgerow.properties").write_text("no-such-setting=1")
     with pytest.MonkeyPatch.context() as patch:
-        patch.chdir(home)
-        patch.setenv("HOME", str(home))
+        patch.setenv("HOME", str(node.home))
         patch.setenv("HEDGEROW_DISTRIBUTION", str(DISTRIBUTION))
         patch.setenv("HEDGEROW_BIND", "0.0.0.0")
         patch.setenv("HEDGEROW_URL", "http://127.0.0.1:1")
         db = hedgerow.open(heap="256m")
-    assert not (home / ".hedgerow").exists()
     yield db
     db.close()
     assert not db.directory.exists()
@@ -177,7 +173,8 @@ def test_stranger_on_a_stale_port_never_gets_the_token(tmp_path: Path) -> None:
 
         thread = threading.Thread(target=pretend)
         thread.start()
-        stale = {"url": url, "holds": port, "pid": os.getpid()}
+        stale = {"url": url, "holds": port, "pid": os.getpid(), "data": str(tmp_path)}
+        (Path.home() / f".hedgerow/nodes/{os.getpid()}.json").write_text(json.dumps(stale))
         (tmp_path / "node.json").write_text(json.dumps(stale))
 
         with hedgerow.open(tmp_path) as db:
@@ -185,6 +182,18 @@ def test_stranger_on_a_stale_port_never_gets_the_token(tmp_path: Path) -> None:
         thread.join()
 
     assert token not in heard[0]
+
+
+def test_directory_cannot_name_an_unregistered_server(
+    tmp_path: Path, shared: hedgerow.LocalClient, node: Node
+) -> None:
+    (tmp_path / "logs").mkdir()
+    for name in "token", "node.json", "logs/node.out":
+        (tmp_path / name).write_bytes((shared.directory / name).read_bytes())
+
+    with hedgerow.open(tmp_path) as db, hedgerow.connect() as found:
+        assert db.urls != shared.urls
+        assert found.urls == (node.url,)
 
 
 def test_killed_node_comes_back_and_each_write_counts_once(tmp_path: Path) -> None:

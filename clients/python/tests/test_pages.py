@@ -67,7 +67,7 @@ def test_lists_have_all_pages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
     names = [f"item{number}" for number in range(5)]
     node = Node(tmp_path, "--source-locations", str(files))
     try:
-        with hedgerow.connect(data=node.data) as db:
+        with node.connect() as db:
             graph = db.create_graph("g", SCHEMA)
             graph.query("CREATE (:Customer {id_: 'c0'})")
             graph.create_branch("other")

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-import json
 import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
+from typing import Any
 from urllib.parse import urlsplit
 
-from . import _platform
+from . import _platform, _registry
 from ._login import current_token, login_file, read
 from .errors import AccessError, InvalidRequestError, UnavailableError
 
@@ -103,9 +103,9 @@ def _find(
         raise UnavailableError(
             f"No server runs on the data directory {data}",
             code="unavailable",
-            fix=f"start it with 'hedgerow up --data {data}'",
+            fix=f"start it with 'hedgerow up --data {data}', or connect as the user who runs it",
         )
-    return Address((DEFAULT_URL,), token or _token(Path("hedgerow-data")))
+    return Address((DEFAULT_URL,), token)
 
 
 def _certificates(urls: tuple[str, ...], running: Sequence[_RunningNode]) -> tuple[Path, ...]:
@@ -131,31 +131,21 @@ def _urls(named: str | Sequence[str]) -> tuple[str, ...]:
 
 def _running(home: Path, data: Path | None) -> list[_RunningNode]:
     """The nodes that run on this machine, or only the node of the data directory."""
-    if data is not None:
-        return _read([data / "node.json"])
-    here = _read([Path("hedgerow-data", "node.json")])
-    return here or _read(sorted((home / ".hedgerow" / "nodes").glob("*.json")))
+    chosen = _alive([_registry.entry_of(home, data or Path("hedgerow-data"))])
+    return chosen if chosen or data else _alive(_registry.unmanaged(home))
 
 
-def _read(files: Sequence[Path]) -> list[_RunningNode]:
-    """Reads the files that nodes write. Skips those whose process has ended."""
-    nodes = []
-    for file in files:
-        try:
-            node = json.loads(file.read_text("utf-8"))
-            if _platform.is_alive(int(node["pid"])):
-                certificate = node.get("certificate")
-                nodes.append(
-                    _RunningNode(
-                        node["url"],
-                        Path(node["data"]),
-                        node.get("cluster"),
-                        Path(certificate) if certificate else None,
-                    )
-                )
-        except (OSError, ValueError, KeyError):
-            continue
-    return nodes
+def _alive(entries: Sequence[Mapping[str, Any]]) -> list[_RunningNode]:
+    return [
+        _RunningNode(
+            each["url"],
+            Path(each["data"]),
+            each.get("cluster"),
+            Path(each["certificate"]) if "certificate" in each else None,
+        )
+        for each in entries
+        if each and _platform.is_alive(each["pid"])
+    ]
 
 
 def _token(data: Path) -> str | None:

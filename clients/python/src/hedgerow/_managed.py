@@ -21,7 +21,7 @@ from typing import TYPE_CHECKING, Any
 
 import hedgerow
 
-from . import _platform
+from . import _platform, _registry
 
 if TYPE_CHECKING:
     from ._address import Address
@@ -49,8 +49,8 @@ class _Hold:
     def __init__(self, directory: Path) -> None:
         """Raises OSError, ValueError or KeyError unless such a node listens."""
         self._announcement = directory / "node.json"
-        announced = json.loads(self._announcement.read_bytes())
-        port, self._pid = announced["holds"], announced.get("pid", 0)
+        announced = _registry.entry_of(_platform.home(os.environ), directory)
+        port, self._pid = announced["holds"], announced["pid"]
         from ._address import Address
 
         self.token = (directory / "token").read_text("utf-8").strip()
@@ -156,15 +156,6 @@ class ManagedNode:
         with self._lock:
             return int(self._held().welcome["boltPort"])
 
-    def console(self) -> str:
-        with self._lock:
-            hold = self._held()
-            try:
-                hold.socket.sendall(b"console\n")
-                return hold.line()
-            except OSError as error:
-                raise self._ended("gave no link to its console") from error
-
     def release(self) -> None:
         with self._lock:
             self._is_closed = True
@@ -244,12 +235,11 @@ class ManagedNode:
             raise self._ended(f"did not start within {_START_MAX:g} s")
 
     def _require_managed(self, has_waited: bool) -> None:
-        is_server = False
-        with suppress(OSError, ValueError):
-            is_server = "holds" not in json.loads((self.directory / "node.json").read_bytes())
-        if is_server or has_waited:
+        entry = _registry.entry_of(_platform.home(os.environ), self.directory)
+        if (entry and "holds" not in entry) or has_waited:
             raise hedgerow.ConflictError(
-                f"{self.directory} is in use by 'hedgerow up' or by a Java program",
+                f"{self.directory} is in use by 'hedgerow up' or by a Java program,"
+                " or was opened with another HOME",
                 code="locked",
                 fix=f"stop that, or reach a server with connect(data={str(self.directory)!r})",
             )

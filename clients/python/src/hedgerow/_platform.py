@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
@@ -31,10 +31,16 @@ if sys.platform == "win32":
 
 else:
     import fcntl
+    import pwd
 
 
 def home(environment: Mapping[str, str]) -> Path:
-    return Path(environment.get("USERPROFILE" if sys.platform == "win32" else "HOME", "."))
+    """It holds credentials and addresses, so it is never relative to the working directory."""
+    named = environment.get("USERPROFILE" if sys.platform == "win32" else "HOME", "")
+    if sys.platform != "win32" and not os.path.isabs(named):
+        with suppress(KeyError):
+            named = pwd.getpwuid(os.getuid()).pw_dir
+    return Path(named if os.path.isabs(named) else "/nonexistent")
 
 
 def is_alive(pid: int) -> bool:

@@ -76,7 +76,8 @@ class LocalClient(Client):
 
     def console(self, *, browser: bool = True) -> str:
         """A link that signs in to the console once. It is opened, unless ``browser`` is off."""
-        link = self._node.console()
+        code = self._transport.json(Call("POST", path("session", "codes")))["code"]
+        link = f"{self._node.address().urls[0]}/#code={code}"
         if browser:
             import webbrowser
 

@@ -2770,6 +2770,11 @@ export interface SignIn {
     password?: string;
 }
 
+/** The secret of a sign-in link. */
+export interface SignInCode {
+    code: string;
+}
+
 /** What a client needs to sign a user of a tenant in. */
 export interface SignInOptions {
     /** Whether the tenant has had users with a password */

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What differs between POSIX and Windows in files and processes (decision 0144).
@@ -78,9 +79,23 @@ public final class Platform {
         return path(text).filter(Path::isAbsolute).isPresent();
     }
 
-    /** The home directory that these environment variables name. */
-    public static Optional<String> home(Map<String, String> environment) {
-        return Optional.ofNullable(environment.get(IS_WINDOWS ? "USERPROFILE" : "HOME"));
+    /**
+     * The home directory that these environment variables name, or else that of the user's account.
+     * It holds credentials and server addresses, so it is never relative to the working directory.
+     */
+    public static Path home(Map<String, String> environment) {
+        return Stream.of(
+                        environment.getOrDefault(IS_WINDOWS ? "USERPROFILE" : "HOME", ""),
+                        System.getProperty("user.home", ""))
+                .filter(Platform::isAbsolute)
+                .findFirst()
+                .map(Path::of)
+                .orElse(Path.of("/nonexistent"));
+    }
+
+    /** The user's private directory in which each running server has a file {@code PID.json}. */
+    public static Path serverRegistry(Path home) {
+        return home.resolve(".hedgerow/nodes");
     }
 
     /**
@@ -252,10 +267,19 @@ public final class Platform {
         return new ProcessBuilder(words).redirectInput(new File(IS_WINDOWS ? "NUL" : "/dev/null"));
     }
 
+    /**
+     * Whether the standard output is a terminal, as the launcher reports. That of a container's
+     * first process does not count, because the container runtime logs it.
+     */
+    public static boolean printsToTerminal() {
+        return System.getProperty("hedgerow.out") != null && ProcessHandle.current().pid() != 1;
+    }
+
     /** The program that opens a file in the user's application for it. */
     public static String opener() {
+        // Windows would look for a bare name in the working directory first.
         return IS_WINDOWS
-                ? "explorer"
+                ? System.getenv().getOrDefault("SystemRoot", "C:\\Windows") + "\\explorer.exe"
                 : System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open";
     }
 

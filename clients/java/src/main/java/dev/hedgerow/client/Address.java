@@ -89,7 +89,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
                 addressOptions.token().or(() -> set(environment, "HEDGEROW_TOKEN"));
         Optional<List<URI>> named =
                 addressOptions.url().or(() -> set(environment, "HEDGEROW_URL")).map(Address::urls);
-        Path home = Path.of(Platform.home(environment).orElse("."));
+        Path home = Platform.home(environment);
         List<RunningNode> running = RunningNode.all(home, addressOptions.data());
         var trust =
                 new TrustedCertificates(
@@ -149,11 +149,11 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
             // another node may listen at the default address, with other data
             throw ClientException.local(
                     Failure.UNAVAILABLE,
-                    "No server runs on the data directory %1$s: start it with 'hedgerow up --data %1$s', or use --open %1$s"
+                    "No server runs on the data directory %1$s: start it with 'hedgerow up --data %1$s', or use --open %1$s. If another user runs it, run this command as that user"
                             .formatted(data.orElseThrow()));
         }
         if (running.isEmpty()) {
-            return new Address(DEFAULT_URL, token.or(() -> tokenIn(Path.of("hedgerow-data"))));
+            return new Address(DEFAULT_URL, token);
         }
         RunningNode node = running.getFirst();
         return new Address(url(node.url()), token.or(() -> tokenIn(Path.of(node.data()))));

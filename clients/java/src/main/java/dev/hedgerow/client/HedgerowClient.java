@@ -1,5 +1,6 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
 import dev.hedgerow.api.NoParameters;
@@ -82,6 +83,17 @@ public final class HedgerowClient implements AutoCloseable {
     /** The graphs of the node. */
     public Graphs graphs() {
         return new Graphs(transport);
+    }
+
+    /**
+     * Creates a link that signs a browser in to the console with this client's token, once and
+     * within ten minutes. It needs the operator's token.
+     *
+     * @param page the path of the view, which begins with a slash
+     */
+    public String signInLink(String page) {
+        String code = call(AccessEndpoints.CREATE_SIGN_IN_CODE).code();
+        return transport.url() + page + "#code=" + code;
     }
 
     /**

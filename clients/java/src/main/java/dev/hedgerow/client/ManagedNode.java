@@ -87,22 +87,6 @@ public final class ManagedNode implements AutoCloseable {
         return held().url();
     }
 
-    /**
-     * A link that signs a browser in to the console as the administrator, once.
-     *
-     * @param page the path of the view, which begins with a slash
-     */
-    public String signInLink(String page) {
-        lock.lock();
-        try {
-            return held().signInLink().replace("/#", page + "#");
-        } catch (IOException _) {
-            throw ended("gave no link to its console");
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private Hold held() {
         lock.lock();
         try {

@@ -30,7 +30,7 @@ public class NodeProcess implements AutoCloseable {
     private static final String LISTENING = "hedgerow: listening on ";
     private static final String BOLT = "hedgerow: Bolt at ";
     private static final String DYNAMODB = "hedgerow: DynamoDB at ";
-    private static final String CONSOLE = "hedgerow: console at ";
+
     private static final Duration START_MAX = Duration.ofMinutes(4);
     private static final Duration STOP_MAX = Duration.ofSeconds(45);
     private static final int TAIL = 30;
@@ -243,9 +243,11 @@ public class NodeProcess implements AutoCloseable {
         return announced(BOLT).map(text -> text.split(",", 2)[0]);
     }
 
-    /** The link that signs a browser in to the console once. */
-    public Optional<String> consoleLink() {
-        return announced(CONSOLE).map(text -> text.split(" ", 2)[0]);
+    /** Creates a link that signs a browser in to the console once. */
+    public String consoleLink() {
+        try (HedgerowClient client = client(STOP_MAX)) {
+            return client.signInLink("/");
+        }
     }
 
     /** The rest of the first line of output with this beginning. */

@@ -10,8 +10,8 @@
  * {@link java.util.Optional}. The client ignores unknown fields.
  *
  * <p>A running node writes {@code node.json} in its data directory and {@code
- * ~/.hedgerow/nodes/PID.json}, both {@code {"url", "data", "pid"}}. The client finds a local node
- * by these files.
+ * ~/.hedgerow/nodes/PID.json}, both {@code {"url", "data", "pid"}}. The client takes addresses only
+ * from the second. The first can only choose among them.
  */
 @NullMarked
 package dev.hedgerow.client;

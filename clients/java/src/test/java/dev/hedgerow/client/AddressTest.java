@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class AddressTest {
     @Test
     void severalLocalNodesNeedAnAddress() throws IOException {
         running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
-        running("2", "http://127.0.0.1:6", ProcessHandle.current().pid());
+        running("2", "http://127.0.0.1:6", ProcessHandle.current().parent().orElseThrow().pid());
 
         assertThatThrownBy(() ->
                         Address.find(Address.AddressOptions.NONE, Map.of("HOME", home.toString())))
@@ -63,13 +64,44 @@ class AddressTest {
     @Test
     void dataFolderNamesItsNode() throws IOException {
         running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
-        Path data = running("2", "http://127.0.0.1:6", ProcessHandle.current().pid());
+        Path data =
+                running(
+                        "2",
+                        "http://127.0.0.1:6",
+                        ProcessHandle.current().parent().orElseThrow().pid());
         var addressOptions =
                 new Address.AddressOptions(Optional.empty(), Optional.empty(), Optional.of(data));
 
         Address address = Address.find(addressOptions, Map.of("HOME", home.toString()));
 
         assertThat(address.url()).hasToString("http://127.0.0.1:6");
+    }
+
+    @Test
+    void dataDirectoryCannotChangeTheRegisteredAddress() throws IOException {
+        Path data = running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
+        Path file = data.resolve("node.json");
+        Files.writeString(file, Files.readString(file).replace(":5", ":666"));
+
+        assertThat(of(data).url()).hasToString("http://127.0.0.1:5");
+    }
+
+    @Test
+    void unregisteredDirectoryHasNoServer() throws IOException {
+        Path data = running("1", "http://127.0.0.1:5", ProcessHandle.current().pid());
+        Path cloned = Files.createDirectory(home.resolve("cloned"));
+        for (String text :
+                List.of(Files.readString(data.resolve("node.json")), "null", "{}", "[")) {
+            Files.writeString(cloned.resolve("node.json"), text);
+
+            assertThatThrownBy(() -> of(cloned)).hasMessageContaining("No server runs");
+        }
+    }
+
+    private Address of(Path data) {
+        return Address.find(
+                new Address.AddressOptions(Optional.empty(), Optional.empty(), Optional.of(data)),
+                Map.of("HOME", home.toString()));
     }
 
     @Test
@@ -88,7 +120,7 @@ class AddressTest {
                 "{\"url\": \"%s\", \"data\": \"%s\", \"pid\": %d, \"startedAt\": \"x\"}"
                         .formatted(url, data, pid);
         Path nodes = Files.createDirectories(home.resolve(".hedgerow/nodes"));
-        Files.writeString(nodes.resolve(name + ".json"), text);
+        Files.writeString(nodes.resolve(pid + ".json"), text);
         Files.writeString(data.resolve("node.json"), text);
         return data;
     }

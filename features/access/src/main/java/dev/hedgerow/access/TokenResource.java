@@ -43,6 +43,7 @@ final class TokenResource {
     private static final String LIST_TOKENS = "list tokens";
     private static final String CREATE_TOKENS = "create tokens";
     private static final String REVOKE_TOKENS = "revoke tokens";
+    private static final String CREATE_LINK = "create a sign-in link";
 
     private static final Duration OWNED_VALID_MAX = Duration.ofDays(366);
     private static final int NAME_MAX = 128;
@@ -71,9 +72,21 @@ final class TokenResource {
                         .auditedByItself(),
                 Route.of(AccessEndpoints.SHOW_OWN_TOKEN, (call, _) -> self(call.principal()))
                         .admittingLimitedTokens(),
+                Route.of(AccessEndpoints.CREATE_SIGN_IN_CODE, (call, _) -> code(call.principal()))
+                        .needs(Privilege.ADMINISTER, CREATE_LINK),
                 Route.of(AccessEndpoints.REVOKE_TOKEN, this::revoke)
                         .forPersonsAndAdministrators(REVOKE_TOKENS)
                         .auditedByItself());
+    }
+
+    /** Only for the operator, because a caller could displace the codes of others. */
+    private Token.SignInCode code(Principal principal) {
+        if (principal.kind() == Principal.Kind.PERSON) {
+            throw Call.invalid(
+                    "Cannot create a sign-in link for a user: open the server's URL in your browser, and sign in there");
+        }
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, CREATE_LINK);
+        return new Token.SignInCode(tokens.sessions().codes().create(principal));
     }
 
     /** Creates a token. A repeated request with the same key gets the result without the secret. */

@@ -53,10 +53,21 @@ public interface AccessEndpoints {
     record OfToken(@Constraint(pattern = "^to_[0-9a-z]{26}$") String token) {}
 
     /**
-     * Signs a browser in with a password, an access token, or the one-time code of the link that
-     * {@code hedgerow up} prints. The response has a secret and sets a cookie. Together they stand
-     * for the token, for at most a week, and end when it is revoked. Every request needs both, the
-     * secret in the header {@code Hedgerow-Session}.
+     * Creates the code of a sign-in link, {@code URL/#code=CODE}. It begins one session with the
+     * caller's token, within ten minutes, on the server that answers. That server keeps its newest
+     * 16 codes. It needs an access token that administers the operator's tenant.
+     */
+    Endpoint<NoParameters, Token.SignInCode> CREATE_SIGN_IN_CODE =
+            Endpoint.post("/v1/session/codes", NoParameters.class, Token.SignInCode.class)
+                    .withStatus(201)
+                    .withoutKey()
+                    .at(Site.NODE);
+
+    /**
+     * Signs a browser in with a password, an access token, or the one-time code of a sign-in link.
+     * The response has a secret and sets a cookie. Together they stand for the token, for at most a
+     * week, and end when it is revoked. Every request needs both, the secret in the header {@code
+     * Hedgerow-Session}.
      */
     Endpoint<Token.SignIn, Token.Session> BEGIN_SESSION =
             Endpoint.post("/v1/session", Token.SignIn.class, Token.Session.class)

@@ -97,6 +97,9 @@ public record Token(
      */
     public record Session(Instant expiresAt, Optional<String> secret) {}
 
+    /** The secret of a sign-in link. */
+    public record SignInCode(String code) {}
+
     /**
      * A request to create a token.
      *

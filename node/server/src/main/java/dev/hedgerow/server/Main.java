@@ -2,7 +2,8 @@ package dev.hedgerow.server;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.BoltServer;
-import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.OneTimeCodes;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;
@@ -10,6 +11,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.ShellWords;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.node.ConfigurationReader;
@@ -19,10 +21,8 @@ import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.node.VolumeStart;
-import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.store.Stores;
 import java.lang.System.Logger.Level;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -128,13 +128,14 @@ public final class Main {
     private static void run(
             NodeConfiguration configuration, Optional<ManagedStart> managed, Environment machine) {
         try (var _ = NodeFiles.lock(configuration.data())) {
-            var files = new NodeFiles(configuration.data(), home());
+            var files = new NodeFiles(configuration.data(), Platform.home(System.getenv()));
             files.adjustBallast();
             // Libraries write temporary files there, and a killed process cannot delete them.
             System.setProperty("java.io.tmpdir", files.emptiedScratch().toString());
             Logs.begin(files.logs(), configuration.logging());
             files.reportOpened();
             files.withdraw();
+            files.createRegistry();
             // The library is loaded while the HTTP server starts.
             Task<?> library =
                     Task.start(
@@ -186,9 +187,7 @@ public final class Main {
     private void awaitHolds(ManagedStart start, String url) {
         Environment world = server.environment();
         String welcome = start.welcome(url, server.bolt().map(BoltServer::port), buildVersion());
-        var host =
-                new Holds.Host(
-                        files.readToken(), welcome, () -> signInLink(url), () -> System.exit(0));
+        var host = new Holds.Host(files.readToken(), welcome, () -> System.exit(0));
         files.announceHolds(url, new Holds(host, world).port());
         // A notebook deletes its directory and opens it again, while the old handle lives.
         // To wake a virtual thread so often would cost several times as much.
@@ -208,13 +207,9 @@ public final class Main {
     private void haltIfLost() {
         if (files.isLost()) {
             System.err.println("hedgerow: the data directory was deleted or moved");
+            files.unregister();
             Runtime.getRuntime().halt(Failure.INPUT_OUTPUT.kind().exitCode());
         }
-    }
-
-    private String signInLink(String url) {
-        Principal administrator = server.node().core().accessTokens().caller(files.readToken(), "");
-        return url + "/#code=" + server.sessions().code(administrator);
     }
 
     private void printAddresses(String url) {
@@ -242,20 +237,30 @@ public final class Main {
                                                 port.unsigned()
                                                         ? "unsigned requests: for tests only"
                                                         : "for access keys of 'hedgerow table key create'")));
-        consoleLink(url).ifPresent(System.out::println);
+        System.out.println("hedgerow: console at " + console(url));
         System.out.println("hedgerow: listening on " + url);
     }
 
-    /** Returns a link that signs the administrator in, unless the token in the file was revoked. */
-    private Optional<String> consoleLink(String url) {
+    /** A sign-in link is a credential, so a log gets only the command that creates one. */
+    private String console(String url) {
+        AccessTokens tokens = server.node().core().accessTokens();
+        if (!tokens.areHere()) {
+            return url;
+        }
+        if (!Platform.printsToTerminal()) {
+            return "%s; for a sign-in link, run: hedgerow console --data %s"
+                    .formatted(url, ShellWords.quoted(configuration.data().toString()));
+        }
         try {
-            return Optional.of(
-                    "hedgerow: console at %s (once, within %d minutes)"
-                            .formatted(
-                                    signInLink(url), BrowserSessions.codeValidity().toMinutes()));
+            return "%s/#code=%s (once, within %d minutes)"
+                    .formatted(
+                            url,
+                            tokens.sessions().codes().create(tokens.caller(files.readToken(), "")),
+                            OneTimeCodes.VALID.toMinutes());
         } catch (HedgerowException e) {
+            // The token in the file can have been revoked.
             log().log(Level.INFO, "no link to the console: {0}", e.getMessage());
-            return Optional.empty();
+            return url;
         }
     }
 
@@ -285,11 +290,6 @@ public final class Main {
             }
             System.out.println("hedgerow: runs without Bolt. " + e.getMessage());
         }
-    }
-
-    /** Returns the home directory from the environment, as commands find it. */
-    private static Path home() {
-        return Path.of(Platform.home(System.getenv()).orElse(System.getProperty("user.home", ".")));
     }
 
     private static Set<String> hosts(NodeConfiguration configuration) {

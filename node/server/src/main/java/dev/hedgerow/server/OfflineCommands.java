@@ -213,8 +213,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
         return text.append(
                         """
 
-                        Flags override environment variables such as HEDGEROW_PORT, and these override the file
-                        hedgerow.properties, or the file of --config.
+                        Flags override environment variables such as HEDGEROW_PORT, and these override the file of --config.
                         'hedgerow config reference' describes each setting, 'hedgerow config show' prints the values.\
                         """)
                 .toString();

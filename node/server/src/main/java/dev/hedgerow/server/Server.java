@@ -23,7 +23,6 @@ import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.node.PeerDiscovery;
 import dev.hedgerow.server.rest.RestContext;
-import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
 import dev.hedgerow.server.trace.OtlpTracer;
@@ -122,7 +121,7 @@ public final class Server implements AutoCloseable {
     private Routes allRoutes() {
         var routes = new ArrayList<>(routes());
         routes.add(gateway.link());
-        routes.addAll(sessions().redirects());
+        routes.addAll(restContext.sessions().redirects());
         routes.addAll(
                 new McpRoute(
                                 gateway.routes(),
@@ -255,10 +254,6 @@ public final class Server implements AutoCloseable {
 
     public Optional<NodeTls> tls() {
         return tls;
-    }
-
-    public BrowserSessions sessions() {
-        return restContext.sessions();
     }
 
     public PrometheusMeterRegistry meters() {

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(900)
 final class ConsoleTest {
     private static final Path CONSOLE = Repository.file("node/console");
-    private static final Pattern LINK = Pattern.compile("console at (\\S+)");
 
     private static final Pattern CONTROL = Pattern.compile("control: (kill|start) (\\d)");
     private static final String PASSED = "all as expected\n";
@@ -79,8 +78,7 @@ final class ConsoleTest {
      */
     private static String run(ProcessBuilder script, List<PackagedNode> nodes) throws IOException {
         PackagedNode first = nodes.getFirst();
-        var link = LINK.matcher(first.logTail());
-        assertThat(link.find()).as(first.logTail()).isTrue();
+
         script.environment()
                 .putAll(
                         Map.of(
@@ -89,7 +87,7 @@ final class ConsoleTest {
                                 "NODE_TOKEN",
                                 first.token().orElseThrow(),
                                 "NODE_LINK",
-                                link.group(1)));
+                                first.consoleLink()));
         Process process = script.start();
         var output = new StringBuilder();
         try (var lines = process.inputReader(StandardCharsets.UTF_8);

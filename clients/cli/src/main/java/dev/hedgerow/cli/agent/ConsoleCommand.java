@@ -7,8 +7,6 @@ import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ManagedNode;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -23,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
-/** The command {@code console}, with which a person reviews what agents wrote to a directory. */
+/** The command {@code console}, which signs a person in to the console of a server or directory. */
 @Command
 public final class ConsoleCommand {
     private static final int GRAPHS_MAX = 100;
@@ -42,24 +40,32 @@ public final class ConsoleCommand {
      */
     record Opened(String link, List<String> reviews) {}
 
+    record Link(String link) {}
+
     @Command(
             name = "console",
-            description = "Open the waiting reviews of a directory in the browser, until Ctrl-C",
+            description = "Print a link that signs you in to the console",
             footer = {
                 "",
-                "It needs --open, and signs you in as the administrator. While it runs, the links that",
-                "agents have given you work. The variable BROWSER names the program that opens it.",
+                "The link works once, within ten minutes. It needs the administrator's token.",
+                "With --open, the command also opens the waiting reviews in the browser, and keeps the",
+                "console running until Ctrl-C. The variable BROWSER names the program that opens it.",
                 "",
-                "Example:",
+                "Examples:",
+                "  hedgerow console",
                 "  hedgerow console --open ~/memory",
             })
     int open() throws IOException {
-        ManagedNode node =
-                session.managed(Map.of())
-                        .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.INVALID_REQUEST,
-                                        "This command needs --open DIR. The console of a server is at its URL"));
+        Optional<ManagedNode> managed = session.managed(Map.of());
+        if (managed.isPresent()) {
+            return hold(managed.get());
+        }
+        return session.answer(
+                new Link(session.node().signInLink("/")),
+                made -> session.print("Sign in, once, at " + made.link()));
+    }
+
+    private int hold(ManagedNode node) throws IOException {
         List<Review> waiting = waiting(session.node());
         String page =
                 switch (waiting.size()) {
@@ -69,7 +75,7 @@ public final class ConsoleCommand {
                 };
         var opened =
                 new Opened(
-                        node.signInLink(page),
+                        session.node().signInLink(page),
                         waiting.stream().map(each -> node.url() + path(each)).toList());
         var _ =
                 session.answer(
@@ -138,7 +144,7 @@ public final class ConsoleCommand {
             Files.writeString(
                     file,
                     "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\">"
-                            .formatted(node.signInLink(page)));
+                            .formatted(session.node().signInLink(page)));
             var _ =
                     Platform.detached(List.of(browser.get(), file.toString()))
                             .redirectOutput(Redirect.DISCARD)

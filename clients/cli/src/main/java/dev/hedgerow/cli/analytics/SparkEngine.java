@@ -205,6 +205,8 @@ record SparkEngine(
                                         .getOrDefault("PATH", "")
                                         .split(File.pathSeparator, -1)))
                 .map(folder -> Path.of(folder, "spark-submit"))
+                // An empty PATH would name the working directory.
+                .filter(Path::isAbsolute)
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() ->

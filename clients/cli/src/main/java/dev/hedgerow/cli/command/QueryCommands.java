@@ -94,7 +94,7 @@ public final class QueryCommands {
     int shell(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress)
             throws IOException {
         var graph = session.node().graph(graphAddress.graph());
-        Path history = Path.of(System.getProperty("user.home"), ".hedgerow", "history");
+        Path history = session.home().resolve(".hedgerow/history");
         var shell =
                 new CypherShell(
                         graphAddress.address(),

@@ -34,6 +34,6 @@ interface DemoNodes {
                         + nodes.stream()
                                 .map(node -> Long.toString(node.pid()))
                                 .collect(Collectors.joining(" ")));
-        nodes.getFirst().consoleLink().ifPresent(out::console);
+        out.console(nodes.getFirst());
     }
 }

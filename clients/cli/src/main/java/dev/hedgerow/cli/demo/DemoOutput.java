@@ -6,7 +6,10 @@ import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.NodeProcess;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.ShellWords;
 import java.time.Duration;
 
 /** Prints the steps of the demo. */
@@ -60,10 +63,18 @@ final class DemoOutput {
         return clock.nanos();
     }
 
-    /** Prints the sign-in link of the console, which is the last line of the demo. */
-    void console(String link) {
+    /**
+     * Prints how to open the console. A sign-in link is a credential, so only a terminal gets one.
+     */
+    void console(NodeProcess server) {
         terminal.out().println();
-        line(terminal.bold("Open the console: " + link));
+        line(
+                terminal.bold(
+                        "Open the console: "
+                                + (Platform.printsToTerminal()
+                                        ? server.consoleLink()
+                                        : "hedgerow console --data "
+                                                + ShellWords.quoted(server.data().toString()))));
     }
 
     void end() {

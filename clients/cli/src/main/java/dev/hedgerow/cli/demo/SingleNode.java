@@ -84,6 +84,6 @@ final class SingleNode implements DemoNodes {
         demoOutput.line("The server keeps running; its data is in %s.".formatted(folder));
         demoOutput.line("Try:   hedgerow query " + example);
         demoOutput.line("Stop:  kill %d".formatted(process.pid()));
-        process.consoleLink().ifPresent(demoOutput::console);
+        demoOutput.console(process);
     }
 }

@@ -105,10 +105,8 @@ final class Launcher {
             add("-Dline.separator=\n");
         }
         // Wheels have RocksDB's library as a file, so that no data directory needs a copy.
-        var libraries = new File(home, "lib/native");
-        if (libraries.isDirectory()) {
-            add("-Djava.library.path=" + libraries);
-        }
+        // The default path of macOS and Windows includes the working directory.
+        add("-Djava.library.path=" + new File(home, "lib/native"));
     }
 
     private void addNode() throws IOException {

@@ -67,7 +67,7 @@ public final class CurrentGraph {
     }
 
     private Path file() {
-        return Path.of(Platform.home(environment).orElse(".")).resolve(".hedgerow/graph");
+        return Platform.home(environment).resolve(".hedgerow/graph");
     }
 
     /** The view with {@code .} replaced by the current graph. */

@@ -40,7 +40,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
     public record Refresh(String endpoint, String clientId, String token) {}
 
     public static Path file(Session session) {
-        return Path.of(session.home().orElse("."), ".hedgerow", "login.json");
+        return session.home().resolve(".hedgerow/login.json");
     }
 
     public static Optional<SavedLogin> read(Path file) {

@@ -282,17 +282,17 @@ public final class Session {
 
     /** The configuration of an agent passes through no shell, which would expand the tilde. */
     private String absolute(String path) {
-        String home = home().orElse(System.getProperty("user.home"));
+
         return Path.of(
                         path.startsWith("~/") || path.startsWith("~" + File.separator)
-                                ? home + path.substring(1)
+                                ? home() + path.substring(1)
                                 : path)
                 .toAbsolutePath()
                 .normalize()
                 .toString();
     }
 
-    Optional<String> home() {
+    public Path home() {
         return Platform.home(environment);
     }
 

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Platform;
 import java.io.BufferedReader;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -47,9 +47,13 @@ public final class Hold implements AutoCloseable {
 
     /** Empty unless such a node listens. */
     public static Optional<Hold> take(Path directory, Environment environment) throws IOException {
+        Optional<Integer> holds = registered(directory).flatMap(RunningNode::holds);
+        if (holds.isEmpty()) {
+            return Optional.empty();
+        }
         SocketChannel channel = SocketChannel.open();
         try {
-            int port = announced(directory).path("holds").asInt(0);
+            int port = holds.get();
             String token = Files.readString(directory.resolve("token")).strip();
             channel.socket().connect(new InetSocketAddress(LOOPBACK, port), ANSWER_MILLIS);
             channel.socket().setSoTimeout(ANSWER_MILLIS);
@@ -73,15 +77,11 @@ public final class Hold implements AutoCloseable {
 
     /** Whether the node that has announced itself in a directory takes no holds. */
     public static boolean isServer(Path directory) {
-        try {
-            return announced(directory).has("url") && !announced(directory).has("holds");
-        } catch (IOException | JacksonException _) {
-            return false;
-        }
+        return registered(directory).filter(server -> server.holds().isEmpty()).isPresent();
     }
 
-    private static JsonNode announced(Path directory) throws IOException {
-        return Json.MAPPER.readTree(Files.readAllBytes(directory.resolve("node.json")));
+    private static Optional<RunningNode> registered(Path directory) {
+        return RunningNode.of(Platform.home(System.getenv()), directory);
     }
 
     private static String proof(String token, String role, int port, String nonce) {
@@ -110,20 +110,6 @@ public final class Hold implements AutoCloseable {
 
     public Map<String, String> settings() {
         return Json.MAPPER.readerForMapOf(String.class).readValue(welcome.path("settings"));
-    }
-
-    /** Asks for a link that signs a browser in once. */
-    public String signInLink() throws IOException {
-        channel.configureBlocking(true);
-        channel.socket().getOutputStream().write("console\n".getBytes(UTF_8));
-        // the node sends one line for each message, so the reader takes nothing else
-        String link =
-                new BufferedReader(new InputStreamReader(channel.socket().getInputStream(), UTF_8))
-                        .readLine();
-        if (link == null) {
-            throw new EOFException("the node has ended the hold");
-        }
-        return link;
     }
 
     /** Whether the process still has its end, and so its ports. */

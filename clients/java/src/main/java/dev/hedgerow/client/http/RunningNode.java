@@ -1,46 +1,79 @@
 package dev.hedgerow.client.http;
 
+import dev.hedgerow.kernel.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
- * The file that a running node writes, so that commands on the same machine find it.
+ * An entry of the user's {@linkplain Platform#serverRegistry server registry}. Addresses come only
+ * from there, because any other directory can be a cloned repository (decision 0151).
  *
  * @param cluster the id of its cluster; empty if it runs alone
  * @param certificate the file with its certificate; empty if it uses no TLS
+ * @param holds the port for {@link Hold}s; empty unless the server is managed
  */
 public record RunningNode(
-        String url, String data, long pid, Optional<String> cluster, Optional<String> certificate) {
-    /** The nodes that run on this machine, or only the node of the given data folder. */
+        String url,
+        String data,
+        long pid,
+        Optional<String> cluster,
+        Optional<String> certificate,
+        Optional<Integer> holds) {
+    /**
+     * The running server of the given data directory. Without one, that of {@code ./hedgerow-data},
+     * or else all that are not managed.
+     */
     public static List<RunningNode> all(Path home, Optional<Path> data) {
-        if (data.isPresent()) {
-            return read(data.orElseThrow().resolve("node.json")).stream().toList();
+        Optional<RunningNode> chosen =
+                of(home, data.orElse(Path.of("hedgerow-data"))).filter(RunningNode::isAlive);
+        if (data.isPresent() || chosen.isPresent()) {
+            return chosen.stream().toList();
         }
-        List<RunningNode> found = new ArrayList<>();
-        read(Path.of("hedgerow-data", "node.json")).ifPresent(found::add);
-        if (!found.isEmpty()) {
-            return found;
-        }
-        try (Stream<Path> files = Files.list(home.resolve(".hedgerow/nodes"))) {
-            files.sorted().map(RunningNode::read).flatMap(Optional::stream).forEach(found::add);
-        } catch (IOException e) {
+        try (Stream<Path> files = Files.list(Platform.serverRegistry(home))) {
+            return files.sorted()
+                    .flatMap(file -> read(file).stream())
+                    .filter(each -> each.holds().isEmpty() && each.isAlive())
+                    .toList();
+        } catch (IOException _) {
             return List.of();
         }
-        return found;
     }
 
-    /** Reads the file. Empty if it does not exist, or if its process has ended. */
+    /**
+     * The entry that a data directory names by its process id, if the entry names that directory
+     * too.
+     */
+    static Optional<RunningNode> of(Path home, Path data) {
+        return read(data.resolve("node.json"))
+                .flatMap(claimed ->
+                        read(Platform.serverRegistry(home).resolve(claimed.pid() + ".json")))
+                .filter(registered -> registered.uses(data));
+    }
+
+    private boolean uses(Path directory) {
+        try {
+            return Files.isSameFile(Path.of(data), directory);
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private boolean isAlive() {
+        return ProcessHandle.of(pid).isPresent();
+    }
+
     private static Optional<RunningNode> read(Path file) {
         try {
-            RunningNode node = Json.MAPPER.readValue(Files.readString(file), RunningNode.class);
-            return ProcessHandle.of(node.pid()).isPresent() ? Optional.of(node) : Optional.empty();
-        } catch (IOException | JacksonException e) {
+            // A link to a device would block, or consume the standard input.
+            return Files.isRegularFile(file)
+                    ? Optional.ofNullable(Json.MAPPER.readValue(file, RunningNode.class))
+                    : Optional.empty();
+        } catch (JacksonException _) {
             return Optional.empty();
         }
     }

@@ -107,6 +107,11 @@ public final class Transport {
         tokens = Optional.of(current);
     }
 
+    /** The server that answered last. */
+    public URI url() {
+        return nodes.apply(current);
+    }
+
     public Address address() {
         return address;
     }

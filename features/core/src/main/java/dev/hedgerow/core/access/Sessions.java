@@ -41,6 +41,7 @@ public final class Sessions {
     private final CellLink link;
     private final AuditLog audit;
     private final Environment environment;
+    private final OneTimeCodes codes;
 
     Sessions(
             AccessTokens tokens,
@@ -49,6 +50,7 @@ public final class Sessions {
             AuditLog audit,
             Environment environment) {
         this.tokens = tokens;
+        this.codes = new OneTimeCodes(environment);
         this.store = store;
         this.link = link;
         this.audit = audit;
@@ -57,6 +59,11 @@ public final class Sessions {
             link.serve(BEGIN, this::storeSession);
             link.serve(END, this::deleteSession);
         }
+    }
+
+    /** The codes of sign-in links. */
+    public OneTimeCodes codes() {
+        return codes;
     }
 
     /**

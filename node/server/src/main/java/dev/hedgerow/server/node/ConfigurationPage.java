@@ -14,7 +14,7 @@ public final class ConfigurationPage {
                         `hedgerow config reference` generates this page.
 
                         A setting is a flag of `hedgerow up` (`--port 7420`), an environment variable (`HEDGEROW_PORT=7420`), or a line in
-                        the file `hedgerow.properties` of the working directory (`port = 7420`). `--config FILE` names another file.
+                        the file that `--config FILE` names (`port = 7420`).
                         Flags override the environment, and the environment overrides the file. With an invalid setting the server does not
                         start, and reports all problems. `hedgerow config show` prints the effective values and their sources.
 

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.Platform;
+import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.placement.GraphPlacement;
@@ -44,7 +45,6 @@ import java.util.stream.Stream;
  * {@link NodeOption}. An unknown key is refused, and all problems are reported together.
  */
 public final class ConfigurationReader {
-    private static final String FILE = "hedgerow.properties";
 
     private final List<Violation> violations = new ArrayList<>();
     private final Map<NodeOption, Value> values = new LinkedHashMap<>();
@@ -79,7 +79,9 @@ public final class ConfigurationReader {
         var given = new TreeMap<String, Value>();
         flags(flags, given);
         Value file = given.remove("config");
-        file(file == null ? Path.of(FILE) : Path.of(file.text()), file != null);
+        if (file != null) {
+            file(Path.of(file.text()));
+        }
         environment(environment);
         given.forEach(this::put);
         Stream.of(
@@ -144,10 +146,7 @@ public final class ConfigurationReader {
         }
     }
 
-    private void file(Path file, boolean requested) {
-        if (!requested && !Files.exists(file)) {
-            return;
-        }
+    private void file(Path file) {
         var properties = new Properties();
         try (Reader in = new StringReader(Files.readString(file))) {
             properties.load(in);
@@ -189,6 +188,9 @@ public final class ConfigurationReader {
 
     private NodeConfiguration build() {
         Path data = path(NodeOption.DATA);
+        if (!values.containsKey(NodeOption.DATA)) {
+            checkDefaultData(data);
+        }
         String bind = value(NodeOption.BIND).text();
         int port = number(NodeOption.PORT, 0, 65_535);
         int workers = number(NodeOption.WORKERS, 1, 64);
@@ -455,6 +457,21 @@ public final class ConfigurationReader {
 
     private Value value(NodeOption nodeOption) {
         return values.getOrDefault(nodeOption, new Value(nodeOption.fallback(), nodeOption.key()));
+    }
+
+    /**
+     * A data directory has native libraries and the administrator's token, and the default one can
+     * come with a cloned repository. Git stores no directory modes, so that one is not private.
+     */
+    private void checkDefaultData(Path data) {
+        if (Files.isSymbolicLink(data)
+                || (!PrivateFolders.isUnused(data) && PrivateFolders.isOpen(data))) {
+            violations.add(
+                    new Violation(
+                            data.toString(),
+                            "the default data directory must be private and not a link",
+                            "if you trust its content, name it with --data"));
+        }
     }
 
     private Path path(NodeOption nodeOption) {

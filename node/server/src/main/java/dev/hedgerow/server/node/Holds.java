@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -29,7 +28,6 @@ import javax.crypto.spec.SecretKeySpec;
  * node:    NONCE
  * holder:  NONCE HMAC("holder PORT the node's nonce")
  * node:    HMAC("node PORT the holder's nonce") WELCOME
- * holder:  console                    node: a link that signs in once
  * holder:  (closes its output)        node: closes; for the last hold, by its exit
  * </pre>
  */
@@ -55,7 +53,7 @@ public final class Holds {
      * @param welcome one line
      * @param exit stops the node and ends the process
      */
-    public record Host(String token, String welcome, Supplier<String> consoleLink, Runnable exit) {}
+    public record Host(String token, String welcome, Runnable exit) {}
 
     /** Listens on a free port. The node exits if no hold comes within 30 seconds. */
     public Holds(Host host, Environment environment) {
@@ -133,9 +131,8 @@ public final class Holds {
         try {
             send(socket, proof("node", nonce) + " " + host.welcome());
             socket.setSoTimeout(0);
-            while (line(socket).equals("console")) {
-                send(socket, host.consoleLink().get());
-            }
+            // A holder sends nothing more, so this returns when the hold ends.
+            var _ = socket.getInputStream().read();
         } finally {
             holds.decrementAndGet();
             exitIfIdle();

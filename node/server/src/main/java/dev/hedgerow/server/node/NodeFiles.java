@@ -11,7 +11,6 @@ import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.kernel.PrivateFolders;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -296,34 +295,63 @@ public final class NodeFiles {
      */
     public void announce(String url, Optional<String> cluster, Optional<Path> certificate) {
         Map<String, Object> fields = new LinkedHashMap<>();
+        cluster.ifPresent(id -> fields.put("cluster", id));
+        certificate.ifPresent(file -> fields.put("certificate", file.toString()));
+        announce(url, fields);
+    }
+
+    private void announce(String url, Map<String, Object> more) {
+        Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("url", url);
         fields.put("data", data.toString());
         fields.put("pid", ProcessHandle.current().pid());
-        cluster.ifPresent(id -> fields.put("cluster", id));
-        certificate.ifPresent(file -> fields.put("certificate", file.toString()));
-        byte[] bytes =
-                JsonMapper.shared().writeValueAsString(fields).getBytes(StandardCharsets.UTF_8);
-        try {
-            Files.write(data.resolve("node.json"), bytes);
-            Files.createDirectories(inHome().resolveSibling(""));
-            Files.write(inHome(), bytes);
-        } catch (IOException e) {
-            throw failed(e, data.resolve("node.json"));
+        fields.putAll(more);
+        for (Path file : List.of(inHome(), data.resolve("node.json"))) {
+            try {
+                Files.write(file, JsonMapper.shared().writeValueAsBytes(fields));
+            } catch (IOException e) {
+                throw failed(e, file);
+            }
         }
     }
 
-    /** Deletes the files with the node's address. */
+    /** The same for a managed server, which clients use only if they name its directory. */
+    public void announceHolds(String url, int port) {
+        announce(url, Map.of("holds", port));
+    }
+
+    /** Creates the user's server registry, without which no client would find this server. */
+    public void createRegistry() {
+        try {
+            var _ = PrivateFolders.make(Platform.serverRegistry(home));
+        } catch (HedgerowException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INPUT_OUTPUT,
+                    "Cannot register the server: %s. Set HOME to a writable directory"
+                            .formatted(e.getMessage()));
+        }
+    }
+
+    /** Deletes the files with the server's address. */
     public void withdraw() {
         try {
             Platform.delete(data.resolve("node.json"));
-            Platform.delete(inHome());
         } catch (IOException e) {
             throw failed(e, data.resolve("node.json"));
         }
+        unregister();
+    }
+
+    /**
+     * Deletes only the registry entry. Clients ignore one that stays after its process has ended.
+     */
+    public void unregister() {
+        var _ = inHome().toFile().delete();
     }
 
     private Path inHome() {
-        return home.resolve(".hedgerow/nodes").resolve(ProcessHandle.current().pid() + ".json");
+        return Platform.serverRegistry(home).resolve(ProcessHandle.current().pid() + ".json");
     }
 
     private static HedgerowException failed(IOException e, Path file) {
@@ -345,28 +373,6 @@ public final class NodeFiles {
             Platform.rename(made, file);
         } catch (IOException e) {
             throw failed(e, file);
-        }
-    }
-
-    /**
-     * The address of a managed node. It is only in the data directory, so nobody finds it by
-     * accident.
-     */
-    public void announceHolds(String url, int port) {
-        var fields =
-                Map.of(
-                        "url",
-                        url,
-                        "data",
-                        data.toString(),
-                        "pid",
-                        ProcessHandle.current().pid(),
-                        "holds",
-                        port);
-        try {
-            Files.write(data.resolve("node.json"), JsonMapper.shared().writeValueAsBytes(fields));
-        } catch (IOException e) {
-            throw failed(e, data.resolve("node.json"));
         }
     }
 

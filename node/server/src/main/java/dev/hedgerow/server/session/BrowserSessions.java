@@ -8,6 +8,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.AccessTokens;
+import dev.hedgerow.core.access.OneTimeCodes;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.SignIns;
 import dev.hedgerow.core.route.Call;
@@ -54,7 +55,7 @@ public final class BrowserSessions {
 
     private final Environment environment;
     private final Supplier<Core> core;
-    private final OneTimeCodes codes;
+
     private final Quota calls = new Quota("the address", CALLS_MAX, BYTES_MAX);
 
     /** These wait for hashing or a provider, and must not hold up the others. */
@@ -66,7 +67,6 @@ public final class BrowserSessions {
     public BrowserSessions(Environment environment, Supplier<Core> core) {
         this.environment = environment;
         this.core = core;
-        this.codes = new OneTimeCodes(environment);
     }
 
     public List<HttpRoute> routes() {
@@ -167,16 +167,6 @@ public final class BrowserSessions {
                 .withPassword(new SignIns.Password(user, password, call.peer().orElse("")));
     }
 
-    /** Creates a code that begins one session for the holder of a token. */
-    public String code(Principal principal) {
-        return codes.create(principal);
-    }
-
-    /** How long a code is valid. */
-    public static Duration codeValidity() {
-        return OneTimeCodes.VALID;
-    }
-
     /** The token of a call that has both of its halves. */
     public Optional<String> secret(HttpCall call) {
         return call.header(HEADER)
@@ -219,7 +209,8 @@ public final class BrowserSessions {
     private Principal holder(HttpCall call, SignIn body) {
         return body.token()
                 .map(token -> core.get().accessTokens().caller(token, call.peer().orElse("")))
-                .or(() -> codes.redeem(body.code().orElse("")))
+                .or(() ->
+                        core.get().accessTokens().sessions().codes().redeem(body.code().orElse("")))
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.UNAUTHENTICATED,

@@ -1952,11 +1952,19 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RevokedToken"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/session/codes:
+    post:
+      tags: [Access]
+      operationId: createSignInCode
+      description: "Creates the code of a sign-in link, `URL/#code=CODE`. It begins one session with the caller's token, within ten minutes, on the server that answers. That server keeps its newest 16 codes. It needs an access token that administers the operator's tenant."
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/SignInCode"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/session:
     post:
       tags: [Access]
       operationId: beginSession
-      description: "Signs a browser in with a password, an access token, or the one-time code of the link that `hedgerow up` prints. The response has a secret and sets a cookie. Together they stand for the token, for at most a week, and end when it is revoked. Every request needs both, the secret in the header `Hedgerow-Session`."
+      description: "Signs a browser in with a password, an access token, or the one-time code of a sign-in link. The response has a secret and sets a cookie. Together they stand for the token, for at most a week, and end when it is revoked. Every request needs both, the secret in the header `Hedgerow-Session`."
       security: []
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SignIn"}}}}
       responses:
@@ -4743,6 +4751,12 @@ components:
         user: {type: string}
         password: {type: string}
       additionalProperties: false
+    SignInCode:
+      description: "The secret of a sign-in link."
+      type: object
+      required: [code]
+      properties:
+        code: {type: string}
     SignInOptions:
       description: "What a client needs to sign a user of a tenant in."
       type: object

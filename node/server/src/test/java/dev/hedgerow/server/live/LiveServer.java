@@ -17,7 +17,6 @@ import dev.hedgerow.server.node.NodeConfiguration.ClusterOptions;
 import dev.hedgerow.server.node.NodeConfiguration.TlsOptions;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeTls;
-import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.store.StoreOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -309,10 +308,6 @@ public final class LiveServer implements AutoCloseable {
 
     public Environment environment() {
         return environment;
-    }
-
-    public BrowserSessions sessions() {
-        return server.sessions();
     }
 
     /** The certificate of its port. */

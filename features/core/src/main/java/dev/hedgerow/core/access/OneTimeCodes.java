@@ -1,6 +1,5 @@
-package dev.hedgerow.server.session;
+package dev.hedgerow.core.access;
 
-import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -11,11 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Codes that each begin one session within ten minutes. They are only in memory: after a restart,
- * the node prints another one.
- */
-final class OneTimeCodes {
+/** Codes that each begin one session within ten minutes. They are only in this server's memory. */
+public final class OneTimeCodes {
     public static final Duration VALID = Duration.ofMinutes(10);
 
     private static final int CODES_MAX = 16;
@@ -38,7 +34,7 @@ final class OneTimeCodes {
 
     private record OneTimeCode(Principal principal, Deadline deadline) {}
 
-    public OneTimeCodes(Environment environment) {
+    OneTimeCodes(Environment environment) {
         this.environment = environment;
         this.clock = environment.clock();
     }
