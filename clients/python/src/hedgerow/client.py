@@ -414,9 +414,13 @@ class Client:
         table: str | None = None,
         instance: str | None = None,
         volume: str | None = None,
+        all_tenants: bool = False,
         limit: int = 100,
     ) -> list[Operation]:
-        """The newest operations, newest first: all, or those on one graph or other object."""
+        """The newest operations, newest first: all, or those on one graph or other object.
+
+        With ``all_tenants``, the operator gets those of every tenant.
+        """
         found = pages(
             self._transport,
             path("operations"),
@@ -426,6 +430,7 @@ class Client:
             table=table,
             instance=instance,
             volume=volume,
+            allTenants=all_tenants or None,
             state=state,
         )
         return [operation_of(self._transport, each) for each in found]

@@ -37,6 +37,13 @@ public interface ResourceAccount {
      */
     default void checkpoint() {}
 
+    /**
+     * Called before the thread waits: returns a borrowed CPU slot until a later {@link
+     * #checkpoint}. It never blocks, so the caller can hold locks. The {@link Clock} calls it for
+     * all timed waits.
+     */
+    default void pause() {}
+
     /** The token that the work counts against; empty if there is none. */
     default String owner() {
         return "";

@@ -46,6 +46,7 @@ public final class Task<T> {
 
     /** Waits for the end, successful or not. An interrupt does not end the wait. */
     public void join() {
+        ResourceAccount.current().pause();
         try {
             var _ = outcome.join();
         } catch (CompletionException _) {
@@ -59,6 +60,7 @@ public final class Task<T> {
      * @throws HedgerowException the failure of the work; CANCELLED if the wait is interrupted
      */
     public T await() {
+        ResourceAccount.current().pause();
         try {
             return outcome.get();
         } catch (InterruptedException e) {

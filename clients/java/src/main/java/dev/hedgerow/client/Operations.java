@@ -73,6 +73,7 @@ public final class Operations {
                                     request.table(),
                                     request.instance(),
                                     request.volume(),
+                                    request.allTenants(),
                                     request.state(),
                                     rest));
             found.addAll(page.operations());

@@ -1,6 +1,7 @@
 package dev.hedgerow.cells;
 
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ public final class FanOut {
      */
     public static <T, A> Answers<T, A> ask(
             Threads threads, Collection<T> targets, Function<T, A> question) {
+        ResourceAccount.current().pause();
         var slots = new Semaphore(PARALLEL);
         var running = new LinkedHashMap<T, CompletableFuture<A>>();
         for (T target : targets) {

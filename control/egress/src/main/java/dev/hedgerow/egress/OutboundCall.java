@@ -75,6 +75,7 @@ public final class OutboundCall implements Closeable {
     /** Creates a call that fails if it has not ended after the timeout. */
     public static OutboundCall within(
             Duration timeout, AllowedHosts hosts, Environment environment) {
+        ResourceAccount.current().pause();
         var call = new OutboundCall(hosts, ResourceAccount.UNLIMITED);
         // A read timeout would not limit a peer that reads or sends one byte at a time.
         var _ =

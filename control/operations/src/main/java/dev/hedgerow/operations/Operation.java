@@ -57,12 +57,26 @@ public record Operation(
         return new Operation(id, work, origin, created, next, cancelRequest, status);
     }
 
+    public Operation withDeadline(Instant deadline) {
+        var next =
+                new Work(
+                        work.kind(),
+                        work.version(),
+                        work.request(),
+                        work.places(),
+                        work.lane(),
+                        deadline,
+                        work.retention(),
+                        work.attached());
+        return new Operation(id, next, origin, created, journal, cancelRequest, status);
+    }
+
     public Operation withCancelRequest(CancelRequest request) {
         return new Operation(id, work, origin, created, journal, Optional.of(request), status);
     }
 
     /**
-     * The request of an operation, which never changes.
+     * The request of an operation. Only its deadline changes, when it is preempted.
      *
      * @param version of the request's form
      * @param request JSON
@@ -122,6 +136,11 @@ public record Operation(
         public Journal failed(OperationError operationError) {
             Optional<OperationError> last = Optional.of(operationError);
             return new Journal(attempt + 1, epoch, takeovers, steps, events, started, last);
+        }
+
+        public Journal withFault(OperationError fault) {
+            return new Journal(
+                    attempt, epoch, takeovers, steps, events, started, Optional.of(fault));
         }
 
         public Journal lost() {

@@ -9,6 +9,9 @@ import java.util.List;
  * @param <Q> the request, a record that Jackson can write and read; it is stored as JSON
  */
 public interface OperationType<Q> {
+    /** The default of {@link #deadline}. */
+    Duration DEADLINE = Duration.ofHours(24);
+
     /** The name under which operations of this type are stored, such as {@code warm}. */
     String kind();
 
@@ -42,6 +45,14 @@ public interface OperationType<Q> {
                 "%s requests of version %d cannot be read".formatted(kind(), version));
     }
 
+    /**
+     * Whether callers decide how much it computes. It then runs {@linkplain
+     * OperationsRunner#chargeWith charged} to its tenant.
+     */
+    default boolean isCharged() {
+        return false;
+    }
+
     default Priority lane() {
         return Priority.NORMAL;
     }
@@ -52,7 +63,7 @@ public interface OperationType<Q> {
 
     /** The maximum time from creation to the end. */
     default Duration deadline() {
-        return Duration.ofHours(24);
+        return DEADLINE;
     }
 
     /** How long an operation is kept after its end, whatever its result. */

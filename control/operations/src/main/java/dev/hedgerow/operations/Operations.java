@@ -182,6 +182,11 @@ public final class Operations {
                 reader -> OperationQueries.ofTenant(reader, tenant, selection, requested, page));
     }
 
+    /** The same for all tenants. */
+    public Page<Operation> list(Selection selection, Page.Request page) {
+        return read(reader -> OperationQueries.ofAllTenants(reader, selection, page));
+    }
+
     /** Operations after the given one, oldest first, at the reader's timestamp. */
     public List<Operation> oldest(Reader reader, Optional<OperationId> after, int limit) {
         return OperationQueries.oldest(reader, after, limit);

@@ -15,8 +15,10 @@ import dev.hedgerow.operations.runner.LeaseRenewer;
 import dev.hedgerow.operations.runner.Timers;
 import dev.hedgerow.operations.runner.Worker;
 import dev.hedgerow.operations.runner.WorkerPool;
+import dev.hedgerow.operations.runner.WorkerSlots;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +40,14 @@ public final class OperationsRunner {
     private final int workers;
     private final Failpoints<RunnerFailpoint> failpoints;
     private final Types types;
+    private BiConsumer<Steps, Runnable> charging = (_, work) -> work.run();
     private @Nullable WorkerPool workerPool;
     private @Nullable DispatchLoop dispatchLoop;
 
     /**
      * @param types the operations that this node can run; others are left to other nodes
-     * @param workers the maximum number of concurrent operations, 1 to 1,000
+     * @param workers the number of concurrent operations, 1 to 1,000; while long ones occupy them
+     *     all, up to 16 more run for other tenants
      */
     public OperationsRunner(
             Operations operations,
@@ -58,6 +62,13 @@ public final class OperationsRunner {
     }
 
     /**
+     * Sets what runs the {@linkplain OperationType#isCharged charged} operations, before the start.
+     */
+    public void chargeWith(BiConsumer<Steps, Runnable> runner) {
+        charging = runner;
+    }
+
+    /**
      * Starts to run operations. Can be called once.
      *
      * @param incarnation larger than at any earlier start of this instance. Operations of earlier
@@ -69,7 +80,13 @@ public final class OperationsRunner {
             throw new IllegalStateException("a runner is started once");
         }
         OperationsContext operationsContext = operations.core();
-        var claims = new Claims(operationsContext, instance, incarnation, types);
+        var claims =
+                new Claims(
+                        operationsContext,
+                        instance,
+                        incarnation,
+                        types,
+                        new WorkerSlots(operationsContext.environment().clock(), workers));
         var members = new WorkerPool(operationsContext.environment().clock());
         var dispatcher =
                 new DispatchLoop(
@@ -81,12 +98,13 @@ public final class OperationsRunner {
         workerPool = members;
         operations.runAttachedBy(new AttachedRuns(operationsContext, members, claims));
         dispatchLoop = dispatcher;
-        members.begin(workers);
+        members.begin(workers + WorkerSlots.SPARE);
         Threads threads = operationsContext.environment().threads();
         threads.start("operations-rounds", dispatcher);
         threads.start("operations-leases", new LeaseRenewer(operationsContext, members, claims));
-        for (int i = 1; i <= workers; i++) {
-            var worker = new Worker(operationsContext, members, claims, types, failpoints);
+        for (int i = 1; i <= workers + WorkerSlots.SPARE; i++) {
+            var worker =
+                    new Worker(operationsContext, members, claims, types, charging, failpoints);
             threads.start("operations-worker-" + i, worker);
         }
     }

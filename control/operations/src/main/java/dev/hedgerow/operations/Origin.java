@@ -12,13 +12,16 @@ import java.util.stream.Stream;
  *
  * @param idempotencyKey at most one operation of the tenant has it
  * @param parent the operation whose step created this one
+ * @param isPreemptible whether it must end soon once an operation without this flag waits for one
+ *     of its exclusive targets
  */
 public record Origin(
         String actor,
         String tenant,
         Optional<String> idempotencyKey,
         Optional<OperationId> parent,
-        Optional<Prerequisites> prerequisites) {
+        Optional<Prerequisites> prerequisites,
+        boolean isPreemptible) {
     public Origin {
         Limits.name("actor", actor, Limits.NAME_CHARS_MAX);
         Limits.name("tenant", tenant, Limits.NAME_CHARS_MAX);
@@ -26,15 +29,26 @@ public record Origin(
     }
 
     public static Origin of(String actor, String tenant) {
-        return new Origin(actor, tenant, Optional.empty(), Optional.empty(), Optional.empty());
+        return new Origin(
+                actor, tenant, Optional.empty(), Optional.empty(), Optional.empty(), false);
+    }
+
+    public Origin preemptible() {
+        return new Origin(actor, tenant, idempotencyKey, parent, prerequisites, true);
     }
 
     public Origin withIdempotencyKey(String key) {
-        return new Origin(actor, tenant, Optional.of(key), parent, prerequisites);
+        return new Origin(actor, tenant, Optional.of(key), parent, prerequisites, isPreemptible);
     }
 
     public Origin withParent(OperationId operation) {
-        return new Origin(actor, tenant, idempotencyKey, Optional.of(operation), prerequisites);
+        return new Origin(
+                actor,
+                tenant,
+                idempotencyKey,
+                Optional.of(operation),
+                prerequisites,
+                isPreemptible);
     }
 
     public Origin after(Prerequisites earlier) {
@@ -43,7 +57,8 @@ public record Origin(
                 tenant,
                 idempotencyKey,
                 parent,
-                Optional.of(earlier).filter(some -> !some.all().isEmpty()));
+                Optional.of(earlier).filter(some -> !some.all().isEmpty()),
+                isPreemptible);
     }
 
     /**

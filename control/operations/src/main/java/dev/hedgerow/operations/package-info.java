@@ -32,6 +32,7 @@
  *  (13, tenant, operation)                   all operations of the tenant
  *  (14, tenant, operation)                   operations of the tenant that have not ended
  *  (15, prerequisite, operation)             operations that wait for the outcome of another one
+ *  (16, kind, id, operation)                 preemptible operations in flight, by exclusive target
  * </pre>
  *
  * <h2>Locking</h2>

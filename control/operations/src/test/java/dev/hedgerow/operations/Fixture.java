@@ -47,7 +47,7 @@ final class Fixture implements AutoCloseable {
     private static final Duration AT_ONCE = Duration.ofMillis(100);
 
     /** The first elements of keys that follow from records. */
-    private static final List<Integer> INDEXES = List.of(4, 5, 6, 7, 9, 10, 11, 13, 14, 15);
+    private static final List<Integer> INDEXES = List.of(4, 5, 6, 7, 9, 10, 11, 13, 14, 15, 16);
 
     final SimulatedNode node;
     final Clock clock;

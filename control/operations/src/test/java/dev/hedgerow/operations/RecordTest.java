@@ -52,7 +52,12 @@ class RecordTest {
                         Duration.ofDays(2),
                         false),
                 new Origin(
-                        "alice", "default", Optional.of("key"), Optional.of(ID), Optional.empty()),
+                        "alice",
+                        "default",
+                        Optional.of("key"),
+                        Optional.of(ID),
+                        Optional.empty(),
+                        true),
                 NOW,
                 new Operation.Journal(2, 7, 1, 3, 19, Optional.of(NOW), Optional.of(FAULT)),
                 Optional.of(new Operation.CancelRequest("bob", NOW)),

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.read.RawValues;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.ColumnType;
 import dev.hedgerow.columns.table.GraphTables;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -12,6 +13,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HashKey;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
@@ -98,6 +100,20 @@ public final class CypherExpressions implements Schemas.Expressions {
                 .replaceFirst("\\.$", "");
     }
 
+    /** Whether a row converts must not depend on the memory that other work holds. */
+    private record CpuOnly(ResourceAccount caller) implements ResourceAccount {
+        @Override
+        public void reserve(long bytes) {}
+
+        @Override
+        public void release(long bytes) {}
+
+        @Override
+        public void checkpoint() {
+            caller.checkpoint();
+        }
+    }
+
     private record Compiled(
             PreparedQuery query, List<Property> inputs, Property result, GraphData graph)
             implements Schemas.Expression {
@@ -111,13 +127,17 @@ public final class CypherExpressions implements Schemas.Expressions {
                         value == null ? null : new ColumnType(inputs.get(i).type()).visible(value));
             }
             var answer = new ArrayList<@Nullable Object>(1);
+            var turns = new CpuOnly(ResourceAccount.current());
+            turns.checkpoint();
             try {
                 query.run(
                         graph,
                         parameters,
-                        new QueryLimits(ROW_TIME_MAX, ROW_BYTES_MAX),
+                        new QueryLimits(ROW_TIME_MAX, ROW_BYTES_MAX, new Cancellation(), turns),
                         answer::addAll);
             } catch (HedgerowException e) {
+                // If a checkpoint has stopped the work, this one does too: the row is not at fault.
+                turns.checkpoint();
                 return refused("the expression fails: " + sentence(e));
             }
             Object raw = RawValues.of(result.type(), answer.getFirst());

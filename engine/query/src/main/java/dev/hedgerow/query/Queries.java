@@ -20,12 +20,14 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
@@ -34,6 +36,7 @@ import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Steps;
 import dev.hedgerow.query.admission.SpillFiles;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
@@ -433,6 +436,34 @@ public final class Queries {
      */
     public <T> T withMemory(String owner, Function<ResourceAccount, T> work) {
         return scheduler.runBorrowing(new WorkScheduler.Job(owner), work);
+    }
+
+    /**
+     * Runs an operation like {@link #withMemory}, charged to its actor. Each checkpoint can stop
+     * it.
+     */
+    public void runCharged(Steps steps, Runnable work) {
+        var _ =
+                withMemory(
+                        FairShare.account(
+                                steps.origin().tenant(),
+                                "operations of " + Actors.person(steps.origin().actor())),
+                        account ->
+                                new StoppableAccount(account, steps.progress()::check)
+                                        .bind(() -> {
+                                            work.run();
+                                            return true;
+                                        }));
+    }
+
+    /**
+     * Runs the handler of a request like {@link #withMemory}, as the {@linkplain
+     * ResourceAccount#current current} account, once it is its owner's turn.
+     *
+     * @throws HedgerowException OVERLOADED if the turn does not come within 30 seconds
+     */
+    public <T> T serve(String owner, Supplier<T> handler) {
+        return scheduler.runRequest(owner, account -> account.bind(handler));
     }
 
     /**

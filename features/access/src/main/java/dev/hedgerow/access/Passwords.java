@@ -5,6 +5,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Tuple;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -64,6 +65,7 @@ final class Passwords {
     /** On a virtual thread it would hold one of the few carriers of all requests. */
     private byte[] derive(String password, byte[] salt, int iterations) {
         try {
+            ResourceAccount.current().pause();
             if (!cores.tryAcquire(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED, "The node is checking too many passwords; try again");

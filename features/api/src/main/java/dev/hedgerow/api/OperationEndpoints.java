@@ -20,6 +20,7 @@ public interface OperationEndpoints {
      * @param table the operations on this table, which are in no other list
      * @param instance only operations on this instance of the provider
      * @param volume only operations on this volume of the provider
+     * @param allTenants the operations of every tenant; only for the operator's administrators
      * @param state {@code in-flight} for operations that have not ended, or {@code ended}
      */
     record ListOperationsRequest(
@@ -27,6 +28,7 @@ public interface OperationEndpoints {
             Optional<String> table,
             Optional<String> instance,
             Optional<String> volume,
+            boolean allTenants,
             @Constraint(oneOf = {"in-flight", "ended"}) Optional<String> state,
             PageRequest page) {
         public ListOperationsRequest(
@@ -34,7 +36,7 @@ public interface OperationEndpoints {
                 Optional<String> table,
                 Optional<String> state,
                 PageRequest page) {
-            this(graph, table, Optional.empty(), Optional.empty(), state, page);
+            this(graph, table, Optional.empty(), Optional.empty(), false, state, page);
         }
     }
 
@@ -52,7 +54,8 @@ public interface OperationEndpoints {
 
     /**
      * Requests cancellation. The operation stops at its next step. An ended operation does not
-     * change. This needs the right that starting the operation needs.
+     * change. This needs the right that starting the operation needs. The operator's administrators
+     * can cancel the operations of any tenant.
      */
     Endpoint<OfOperation, Operation> CANCEL_OPERATION =
             Endpoint.post("/v1/operations/{operation}/cancel", OfOperation.class, Operation.class)

@@ -172,11 +172,7 @@ record RestoreResource(Core core) {
                         Optional.empty(),
                         run -> {
                             InputStream dump = GraphBackup.read(series, plan.backup());
-                            try (Graphs.Staged staged =
-                                            core.engine()
-                                                    .charged(
-                                                            principal.account(),
-                                                            () -> restore.stage(dump, run));
+                            try (Graphs.Staged staged = restore.stage(dump, run);
                                     var change = core.cells().catalog().begin()) {
                                 return core.once()
                                         .execute(call, act, tx -> swap(tx, change, plan, staged))

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,6 +25,7 @@ public final class Turns<K> {
      */
     public <T> T take(K key, Supplier<T> work) {
         ReentrantLock lock = locks.get(key);
+        ResourceAccount.current().pause();
         try {
             if (!lock.tryLock(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
                 throw HedgerowException.of(

@@ -87,6 +87,11 @@ final class FleetMigration implements OperationType<Request> {
     }
 
     @Override
+    public boolean isCharged() {
+        return true;
+    }
+
+    @Override
     public List<Target> targets(Request request) {
         return local.targets(request);
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.kernel.system;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
@@ -30,6 +31,7 @@ public final class SystemClock implements Clock {
 
     @Override
     public void sleep(Duration duration) {
+        ResourceAccount.current().pause();
         Future<?> fallback = FallbackTimer.start(duration);
         try {
             TimeUnit.NANOSECONDS.sleep(duration.toNanos());
@@ -43,6 +45,7 @@ public final class SystemClock implements Clock {
     @Override
     @SuppressWarnings("WaitNotInLoop") // callers wait in a loop, as the contract requires
     public boolean await(Lock lock, Condition condition, Duration max) {
+        ResourceAccount.current().pause();
         Future<?> fallback = FallbackTimer.start(max);
         try {
             return condition.awaitNanos(max.toNanos()) > 0;

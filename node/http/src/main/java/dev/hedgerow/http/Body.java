@@ -3,6 +3,7 @@ package dev.hedgerow.http;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +38,7 @@ final class Body extends FilterInputStream {
 
     @Override
     public int read() throws IOException {
+        ResourceAccount.current().pause();
         long begun = clock.nanos();
         int read = super.read();
         count(read < 0 ? -1 : 1, begun);
@@ -45,6 +47,7 @@ final class Body extends FilterInputStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
+        ResourceAccount.current().pause();
         long begun = clock.nanos();
         int read = super.read(target, offset, length);
         count(read, begun);

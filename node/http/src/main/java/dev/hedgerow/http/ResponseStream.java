@@ -1,5 +1,6 @@
 package dev.hedgerow.http;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -69,6 +70,7 @@ final class ResponseStream extends OutputStream {
             Thread.yield();
         }
         hasSent = true;
+        ResourceAccount.current().pause();
         connections.writeBegan(connection);
         try {
             Content.Sink.write(response, last, part);

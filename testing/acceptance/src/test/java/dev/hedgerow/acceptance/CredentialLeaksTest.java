@@ -43,7 +43,7 @@ class CredentialLeaksTest {
     void logNamesTheCommandThatCreatesALink() {
         assertThat(server.logTail())
                 .doesNotContain("#code=")
-                .contains("hedgerow console --data " + server.data());
+                .contains("hedgerow console --data '%s'".formatted(server.data()));
         assertThat(run(user, "console", "--data", server.data().toString()))
                 .contains(server.url() + "/#code=");
     }

@@ -140,6 +140,7 @@ class HostileTenantTest {
 
         // The later attacks take the memory that this one needs to make its versions.
         holdOldVersions(tokens);
+        occupyWorkers(hostile, 4 * nodes.size());
         takeAndKeep(each -> tokens.get(each % TOKENS));
         keepBusy(each -> tokens.get(each % TOKENS));
         for (int round = 0; round < QUIET_ROUNDS || !met.containsAll(LIMITS); round++) {
@@ -154,6 +155,19 @@ class HostileTenantTest {
             ok(query(quiet, "main", "CREATE (:Order {round: %d})".formatted(round)));
         }
         ok(query(quiet, "main", "MATCH (p:P) RETURN count(DISTINCT p.name)"));
+        // An index is an operation, and needs a worker.
+        ok(query(quiet, "main", "CREATE INDEX FOR (o:Order) ON (o.round)"));
+        assertThat(
+                        ok(send(
+                                        operator,
+                                        "GET",
+                                        "/v1/operations?allTenants=true&state=in-flight",
+                                        "application/json",
+                                        ""))
+                                .get("operations"))
+                .as("the conversions of the hostile tenant")
+                .filteredOn(each -> each.get("kind").asString().equals("apply-schema"))
+                .hasSizeGreaterThanOrEqualTo(4 * nodes.size());
         nodes.forEach(node -> assertThat(node.isRunning()).as(node::logTail).isTrue());
     }
 
@@ -177,6 +191,32 @@ class HostileTenantTest {
                     open.forEach(Runnable::run);
                     return !met.contains("old version");
                 });
+    }
+
+    /** Conversions that outlast the test. The request itself tries only the first 10,000 rows. */
+    private void occupyWorkers(String token, int workers) {
+        String schema = "node A { id: I64 @key  v: I64? %s }";
+        String slow =
+                "@convert(\"CASE WHEN id <= 10000 THEN 1 ELSE reduce(s = 0, a IN range(1, 100) | s + reduce(t = 0, b IN range(1, 900) | t + (a * b + id) % 7)) END\")";
+        for (int i = 0; i < workers; i++) {
+            ok(
+                    post(
+                            token,
+                            "/v1/graphs",
+                            Map.of("name", "slow" + i, "schema", schema.formatted(""))));
+            ok(
+                    post(
+                            token,
+                            "/v1/graphs/slow%d/query".formatted(i),
+                            Map.of("cypher", "UNWIND range(1, 20000) AS i CREATE (:A {id: i})")));
+        }
+        for (int i = 0; i < workers; i++) {
+            ok(
+                    post(
+                            token,
+                            "/v1/graphs/slow%d/schema/apply".formatted(i),
+                            Map.of("schema", schema.formatted(slow))));
+        }
     }
 
     /** Transactions and imports that stay open. */

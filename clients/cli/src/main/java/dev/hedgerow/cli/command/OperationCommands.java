@@ -65,6 +65,8 @@ public final class OperationCommands implements PlainCommand.Group {
                             paramLabel = "ID",
                             description = "Only operations on this volume of the provider")
                     Optional<String> volume,
+            @Option(names = "--all-tenants", description = "Of every tenant; only for the operator")
+                    boolean allTenants,
             @Option(names = "--in-flight", description = "Only operations that have not ended")
                     boolean inFlight,
             @Option(
@@ -82,11 +84,16 @@ public final class OperationCommands implements PlainCommand.Group {
                                         Optional.empty(),
                                         instance,
                                         volume,
+                                        allTenants,
                                         state,
                                         PageRequest.first(limit)));
         session.warnOfSilent(page.silentCells());
         return session.answer(
-                page, p -> session.table(table(p.operations()), "There are no operations."));
+                page,
+                p ->
+                        session.table(
+                                allTenants ? byTenant(p.operations()) : table(p.operations()),
+                                "There are no operations."));
     }
 
     static Table table(List<Operation> operations) {
@@ -100,6 +107,22 @@ public final class OperationCommands implements PlainCommand.Group {
                     operation.steps().isEmpty() ? "" : operation.steps().getLast().name(),
                     TextFormat.moment(operation.createdAt()),
                     took(operation));
+        }
+        return table;
+    }
+
+    private static Table byTenant(List<Operation> operations) {
+        Table table =
+                Table.of("OPERATION", "TENANT", "ACTOR", "KIND", "STATE", "TARGETS", "CREATED");
+        for (Operation each : operations) {
+            table.row(
+                    each.id(),
+                    each.tenant(),
+                    each.actor(),
+                    each.kind(),
+                    each.state(),
+                    targets(each),
+                    TextFormat.moment(each.createdAt()));
         }
         return table;
     }

@@ -95,7 +95,11 @@ public final class Enqueue {
     /** Creates an operation with the request and the targets of another one. */
     public OperationId repeat(Transaction transaction, Operation earlier, Origin origin) {
         Operation.Work old = earlier.work();
-        Duration time = Duration.between(earlier.created(), old.deadline());
+        // A preemption can have shortened the earlier deadline.
+        Duration time =
+                earlier.origin().isPreemptible()
+                        ? OperationType.DEADLINE
+                        : Duration.between(earlier.created(), old.deadline());
         var work =
                 new Operation.Work(
                         old.kind(),
@@ -140,9 +144,18 @@ public final class Enqueue {
                         Operation.Journal.EMPTY,
                         Optional.empty(),
                         new Status.Waiting(origin.prerequisites().map(_ -> now)));
-        return origin.prerequisites().isPresent() || TargetQueues.blocked(transaction, waiting)
-                ? waiting
-                : waiting.become(new Status.Ready(now));
+        if (origin.isPreemptible()) {
+            waiting.targets()
+                    .forEach(each -> TargetQueues.requireRoomForPreemptible(transaction, each));
+        }
+        if (origin.prerequisites().isPresent()) {
+            return waiting;
+        }
+        if (!TargetQueues.blocked(transaction, waiting)) {
+            return waiting.become(new Status.Ready(now));
+        }
+        targetQueues.preemptFor(transaction, waiting);
+        return waiting;
     }
 
     private OperationId create(Transaction transaction, Operation operation) {

@@ -4,6 +4,7 @@ import dev.hedgerow.operations.Lease;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Status;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
@@ -54,6 +55,10 @@ public final class IndexKeys {
             keys.put(Keys.line(queuePosition, operation.id()), PRESENT);
             if (!operation.state().ended()) {
                 keys.put(Keys.open(queuePosition, operation.id()), Tuple.of(waiting));
+                if (operation.origin().isPreemptible()
+                        && queuePosition.target().mode() == Target.Mode.EXCLUSIVE) {
+                    keys.put(Keys.preemptible(queuePosition.target(), operation.id()), PRESENT);
+                }
             }
         }
     }
@@ -72,7 +77,9 @@ public final class IndexKeys {
                 long rank = ready.since().plus(work.lane().handicap()).toEpochMilli();
                 keys.put(
                         Keys.queue(operation.origin().tenant(), rank, operation.id()),
-                        Tuple.of(work.kind()));
+                        operation.origin().isPreemptible()
+                                ? Tuple.of(work.kind(), true)
+                                : Tuple.of(work.kind()));
             }
             case Status.Running running ->
                     keys.put(Keys.lease(operation.id()), lease(running.lease()));

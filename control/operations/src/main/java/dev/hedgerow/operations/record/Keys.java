@@ -30,6 +30,7 @@ public final class Keys {
     private static final int TENANT = 13;
     private static final int TENANT_OPEN = 14;
     private static final int DEPENDENT = 15;
+    private static final int PREEMPTIBLE = 16;
 
     private static final int EVENT = 0;
     private static final int PROGRESS = 1;
@@ -109,6 +110,15 @@ public final class Keys {
 
     static Key lineFrom(Target target, long place) {
         return SPACE.key(LINE, target.kind(), target.id(), place);
+    }
+
+    static Key preemptible(Target target, OperationId id) {
+        return SPACE.key(PREEMPTIBLE, target.kind(), target.id(), id.value());
+    }
+
+    /** The preemptible operations in flight that need the target exclusively. */
+    static KeyRange preemptible(Target target) {
+        return below(PREEMPTIBLE, target.kind(), target.id());
     }
 
     static Key dependent(OperationId prerequisite, OperationId id) {
@@ -193,6 +203,10 @@ public final class Keys {
 
     static Key tenantOpen(String tenant, OperationId id) {
         return SPACE.key(TENANT_OPEN, tenant, id.value());
+    }
+
+    static KeyRange tenantOpen() {
+        return below(TENANT_OPEN);
     }
 
     /** The operations of the tenant that have not ended. */

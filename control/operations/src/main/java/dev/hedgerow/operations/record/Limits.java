@@ -2,6 +2,7 @@ package dev.hedgerow.operations.record;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
 
 /** Limits for the sizes and numbers of operations. */
 public final class Limits {
@@ -15,6 +16,14 @@ public final class Limits {
 
     /** The maximum number of operations in the queue of one target that have not ended. */
     public static final int LINE_MAX = 10_000;
+
+    /**
+     * The most preemptible operations in flight on one target. One transaction preempts them all.
+     */
+    static final int PREEMPTIBLE_MAX = 32;
+
+    /** How long preemptible operations can continue while another operation waits for them. */
+    static final Duration PREEMPTION_GRACE = Duration.ofSeconds(30);
 
     /**
      * The maximum number of lost workers. An operation with more fails, because it can be the

@@ -35,6 +35,9 @@ public final class OperationCodec {
         Origin origin = operation.origin();
         row.put("actor", origin.actor()).put("tenant", origin.tenant());
         origin.idempotencyKey().ifPresent(key -> row.put("idempotencyKey", key));
+        if (origin.isPreemptible()) {
+            row.put("preemptible", true);
+        }
         origin.parent().ifPresent(parent -> row.put("parent", parent.value()));
         origin.prerequisites()
                 .ifPresent(prerequisites -> row.putPOJO("prerequisites", prerequisites));
@@ -136,7 +139,8 @@ public final class OperationCodec {
                                             Json.read(
                                                     "prerequisites",
                                                     node.toString(),
-                                                    Origin.Prerequisites.class))),
+                                                    Origin.Prerequisites.class)),
+                            row.has("preemptible")),
                     instant(row, "created"),
                     journal(row),
                     optional(

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -43,6 +44,37 @@ public final class OperationQueries {
                 reader.scan(rest, page.limit(), Direction.DESCENDING),
                 page,
                 entry -> OperationCodec.decode(Keys.lastId(entry.key()), entry.value()),
+                key -> Keys.lastId(key).value());
+    }
+
+    public static Page<Operation> ofAllTenants(
+            Reader reader, Selection selection, Page.Request page) {
+        if (selection != Selection.IN_FLIGHT) {
+            return selected(
+                    reader,
+                    page.after()
+                            .map(text -> Keys.records().before(Keys.record(id(text))))
+                            .orElse(Keys.records()),
+                    selection::includes,
+                    page.limit(),
+                    last -> Keys.lastId(last).value());
+        }
+        // The index is ordered by tenant, so this keeps the top entries by id.
+        Optional<String> after = page.after().map(text -> id(text).value());
+        var newest = new TreeMap<String, Entry>(Comparator.reverseOrder());
+        for (Entry entry : reader.stream(Keys.tenantOpen())) {
+            String id = Keys.lastId(entry.key()).value();
+            if (after.isEmpty() || id.compareTo(after.get()) < 0) {
+                newest.put(id, entry);
+            }
+            if (newest.size() > page.limit()) {
+                newest.pollLastEntry();
+            }
+        }
+        return page(
+                List.copyOf(newest.values()),
+                page,
+                entry -> requireOperation(reader, entry),
                 key -> Keys.lastId(key).value());
     }
 

@@ -4,6 +4,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.operations.Event;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationError;
+import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Status;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -94,6 +95,23 @@ public final class RunOutcomeHandler {
     }
 
     public Operation expired(Transaction transaction, Operation operation, String who) {
+        if (operation.origin().isPreemptible()) {
+            var reason =
+                    new OperationError(
+                            Failure.DEADLINE_EXCEEDED,
+                            "The operation of a restricted caller must end within %d hours, and within %d s once another operation waits for it. Retry it, or ask an administrator to"
+                                    .formatted(
+                                            OperationType.DEADLINE.toHours(),
+                                            Limits.PREEMPTION_GRACE.toSeconds()),
+                            Map.of(),
+                            Optional.empty());
+            return expire(
+                    transaction, operation.withJournal(operation.journal().withFault(reason)), who);
+        }
+        return expire(transaction, operation, who);
+    }
+
+    private Operation expire(Transaction transaction, Operation operation, String who) {
         return end(
                 transaction,
                 operation,

@@ -13,6 +13,7 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,6 +60,39 @@ public final class TargetQueues {
             places.add(new Operation.QueuePosition(target, number));
         }
         return places;
+    }
+
+    /** Keeps preemptible operations from filling a queue, which would reject the others. */
+    static void requireRoomForPreemptible(Reader reader, Target target) {
+        if (preemptible(reader, target).size() == Limits.PREEMPTIBLE_MAX) {
+            throw HedgerowException.of(
+                    Failure.OVERLOADED,
+                    "Cannot queue more than %d operations of restricted callers for %s: try again when some have ended"
+                            .formatted(Limits.PREEMPTIBLE_MAX, target));
+        }
+    }
+
+    /**
+     * Moves the deadlines of the preemptible operations on a blocked operation's targets to the end
+     * of the grace period.
+     */
+    public void preemptFor(Transaction transaction, Operation blocked) {
+        if (blocked.origin().isPreemptible()) {
+            return;
+        }
+        Instant latest = records.now().plus(Limits.PREEMPTION_GRACE);
+        for (Target target : blocked.targets()) {
+            for (Entry entry : preemptible(transaction, target)) {
+                Operation other = Records.require(transaction, Keys.lastId(entry.key()));
+                if (other.work().deadline().isAfter(latest)) {
+                    records.saveQuietly(transaction, other, other.withDeadline(latest));
+                }
+            }
+        }
+    }
+
+    private static List<Entry> preemptible(Reader reader, Target target) {
+        return reader.scan(Keys.preemptible(target), Limits.PREEMPTIBLE_MAX, Direction.ASCENDING);
     }
 
     private static Optional<Long> firstOpen(Reader reader, Target target) {

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class Claim {
     private final OperationId id;
     private final Lease lease;
-    private final Instant deadline;
+    private volatile Instant deadline;
     private final AtomicReference<Hint> hint = new AtomicReference<>(Hint.NONE);
     private volatile long renewedNanos;
 
@@ -32,6 +32,11 @@ final class Claim {
 
     Instant deadline() {
         return deadline;
+    }
+
+    /** Takes over a deadline that a preemption has changed. */
+    void follow(Operation stored) {
+        deadline = stored.work().deadline();
     }
 
     /** The start of the last renewal, on the monotonic clock. */

@@ -33,6 +33,7 @@ public final class Claims {
     private final InstanceId instance;
     private final long incarnation;
     private final Types types;
+    private final WorkerSlots slots;
 
     /** The tenant of the last claim. */
     private volatile String served = "";
@@ -41,18 +42,30 @@ public final class Claims {
             OperationsContext operationsContext,
             InstanceId instance,
             long incarnation,
-            Types types) {
+            Types types,
+            WorkerSlots slots) {
+        this.slots = slots;
         this.operationsContext = operationsContext;
         this.instance = instance;
         this.incarnation = incarnation;
         this.types = types;
     }
 
+    /** A running operation with the slot that its worker must {@link #release}. */
+    record Claimed(Operation operation, WorkerSlots.Slot slot) {}
+
+    void release(Claimed claimed) {
+        slots.release(claimed.slot());
+    }
+
     /**
      * Claims an operation that this node can run: round-robin across tenants, and by rank within
      * one.
      */
-    Optional<Operation> claim() {
+    Optional<Claimed> claim() {
+        if (!slots.hasRoom()) {
+            return Optional.empty();
+        }
         try (Store.Snapshot snapshot = operationsContext.store().snapshot()) {
             Key next = Keys.queue(served).to();
             return claimAmong(snapshot, Keys.queue().startingAt(next))
@@ -61,11 +74,11 @@ public final class Claims {
     }
 
     /** A skip scan over the tenants of the range. */
-    private Optional<Operation> claimAmong(Reader snapshot, KeyRange tenants) {
+    private Optional<Claimed> claimAmong(Reader snapshot, KeyRange tenants) {
         List<Entry> first = snapshot.scan(tenants, 1, Reader.Direction.ASCENDING);
         while (!first.isEmpty()) {
             String tenant = first.getFirst().key().tuple().string(1);
-            Optional<Operation> claimed = claimFor(snapshot, tenant);
+            Optional<Claimed> claimed = claimFor(snapshot, tenant);
             if (claimed.isPresent()) {
                 served = tenant;
                 return claimed;
@@ -79,29 +92,43 @@ public final class Claims {
         return Optional.empty();
     }
 
-    private Optional<Operation> claimFor(Reader snapshot, String tenant) {
+    private Optional<Claimed> claimFor(Reader snapshot, String tenant) {
         int looked = 0;
         for (Entry entry : snapshot.stream(Keys.queue(tenant))) {
             if (looked++ == LOOK_MAX) {
                 break;
             }
             if (types.kinds().contains(entry.tuple().string(0))) {
-                OperationId id = Keys.lastId(entry.key());
-                Optional<Operation> claimed =
-                        operationsContext
-                                .runIsolated(
-                                        "Queue entry " + entry.key(),
-                                        () ->
-                                                operationsContext
-                                                        .store()
-                                                        .transact(tx -> claim(tx, id)))
-                                .flatMap(operation -> operation);
+                boolean isPreemptible = entry.tuple().size() > 1;
+                Optional<Claimed> claimed =
+                        slots.reserve(new WorkerSlots.Share(tenant, isPreemptible))
+                                .flatMap(slot -> claimIn(slot, entry.key()));
                 if (claimed.isPresent()) {
                     return claimed;
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<Claimed> claimIn(WorkerSlots.Slot slot, Key queued) {
+        Optional<Operation> claimed = Optional.empty();
+        try {
+            claimed =
+                    operationsContext
+                            .runIsolated(
+                                    "Queue entry " + queued,
+                                    () ->
+                                            operationsContext
+                                                    .store()
+                                                    .transact(tx -> claim(tx, Keys.lastId(queued))))
+                            .flatMap(operation -> operation);
+            return claimed.map(operation -> new Claimed(operation, slot));
+        } finally {
+            if (claimed.isEmpty()) {
+                slots.release(slot);
+            }
+        }
     }
 
     private Optional<Operation> claim(Transaction transaction, OperationId id) {
@@ -132,6 +159,7 @@ public final class Claims {
             claim.lost();
             throw stale(claim);
         }
+        claim.follow(operation.get());
         return operation.get();
     }
 
@@ -167,6 +195,7 @@ public final class Claims {
             claim.lost();
         } else {
             transaction.put(Keys.lease(claim.id()), IndexKeys.lease(claim.lease()));
+            claim.follow(operation.get());
             operation.get().cancelRequest().ifPresent(_ -> claim.cancelRequested());
         }
     }

@@ -107,6 +107,7 @@ public final class Timers {
             return;
         }
         if (TargetQueues.blocked(transaction, operation)) {
+            operationsContext.lines().preemptFor(transaction, operation);
             var forTargets = new Status.Waiting(Optional.empty());
             operationsContext
                     .records()

@@ -10,6 +10,7 @@ import dev.hedgerow.operations.OperationError;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.RunnerFailpoint;
+import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.record.Limits;
 import dev.hedgerow.operations.record.OperationsContext;
 import dev.hedgerow.operations.record.RunOutcome;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Claims operations, runs them and records their results. */
 public final class Worker implements Runnable {
@@ -28,6 +30,7 @@ public final class Worker implements Runnable {
     private final WorkerPool workerPool;
     private final Claims claims;
     private final Types types;
+    private final BiConsumer<Steps, Runnable> charging;
     private final Failpoints<RunnerFailpoint> failpoints;
 
     public Worker(
@@ -35,11 +38,13 @@ public final class Worker implements Runnable {
             WorkerPool workerPool,
             Claims claims,
             Types types,
+            BiConsumer<Steps, Runnable> charging,
             Failpoints<RunnerFailpoint> failpoints) {
         this.operationsContext = operationsContext;
         this.workerPool = workerPool;
         this.claims = claims;
         this.types = types;
+        this.charging = charging;
         this.failpoints = failpoints;
     }
 
@@ -48,11 +53,15 @@ public final class Worker implements Runnable {
         try {
             while (workerPool.working()) {
                 long before = workerPool.newsCount();
-                Optional<Operation> claimed = claim();
+                Optional<Claims.Claimed> claimed = claim();
                 if (claimed.isPresent()) {
                     // the queue may have more operations
                     workerPool.signalWork();
-                    hold(claimed.get());
+                    try {
+                        hold(claimed.get().operation());
+                    } finally {
+                        claims.release(claimed.get());
+                    }
                 } else {
                     workerPool.awaitWork(before);
                 }
@@ -62,7 +71,7 @@ public final class Worker implements Runnable {
         }
     }
 
-    private Optional<Operation> claim() {
+    private Optional<Claims.Claimed> claim() {
         try {
             return claims.claim();
         } catch (RuntimeException e) {
@@ -130,7 +139,12 @@ public final class Worker implements Runnable {
         Optional<RunOutcome> outcome;
         try {
             Operation.Work work = operation.work();
-            type.run(Types.request(type, work.version(), work.request()), steps);
+            Q request = Types.request(type, work.version(), work.request());
+            if (type.isCharged()) {
+                charging.accept(steps, () -> type.run(request, steps));
+            } else {
+                type.run(request, steps);
+            }
             outcome = stopped(steps);
             return outcome.isPresent() || lost(steps)
                     ? outcome

@@ -21,6 +21,11 @@ public interface Access {
     /** The actor and tenant of the caller's commits and operations. */
     Origin origin();
 
+    /** The same for a schema change, which can be preemptible. */
+    default Origin schemaOrigin(Graph graph) {
+        return origin();
+    }
+
     /** Whose share of memory and CPU the caller uses. */
     String account();
 

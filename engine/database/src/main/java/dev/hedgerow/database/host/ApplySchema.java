@@ -99,6 +99,11 @@ public final class ApplySchema implements OperationType<ApplySchema.Request> {
     }
 
     @Override
+    public boolean isCharged() {
+        return true;
+    }
+
+    @Override
     public List<Target> targets(Request request) {
         var targets = new ArrayList<>(targets(request.graph()));
         targets.add(RequestOperation.target(request.graph(), request.branch()));

@@ -101,6 +101,11 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
 
     /** Two such operations of a tenant run one after the other. */
     @Override
+    public boolean isCharged() {
+        return true;
+    }
+
+    @Override
     public List<Target> targets(Request request) {
         return List.of(Target.exclusive("schemas", request.tenant()));
     }

@@ -103,7 +103,7 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                         this,
                         new Request(
                                 graph.id().value(), branch, graph.branch(branch).created(), edits),
-                        access.origin());
+                        access.schemaOrigin(graph));
         ApplySchema.AppliedSchema applied = applied(id, operations.await(id, WAIT_MAX));
         return applied.steps().isEmpty()
                 ? Optional.empty()
@@ -142,6 +142,11 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
     @Override
     public Class<Request> request() {
         return Request.class;
+    }
+
+    @Override
+    public boolean isCharged() {
+        return true;
     }
 
     @Override

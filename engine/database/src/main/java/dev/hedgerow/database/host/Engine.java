@@ -110,6 +110,7 @@ public final class Engine {
             types.addAll(List.of(erase, removeGraph, deletion));
         }
         var started = new OperationsRunner(operations, types, workers, Failpoints.none());
+        started.chargeWith(queries::runCharged);
         runner = Optional.of(started);
         started.start(identity.instance(), identity.incarnation());
     }

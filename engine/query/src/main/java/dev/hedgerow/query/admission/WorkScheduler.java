@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.SpillSpace;
+import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -39,6 +40,7 @@ public final class WorkScheduler {
      */
     private static final long STEP_BYTES = 64 << 10;
 
+    private static final Duration ADMISSION_MAX = Duration.ofSeconds(30);
     private static final Duration FOREVER = Duration.ofDays(3_650);
 
     private final Clock clock;
@@ -176,6 +178,24 @@ public final class WorkScheduler {
         return inTurns(account, work);
     }
 
+    /**
+     * {@link #runBorrowing} that begins with a slot, so that it waits for its turn even if it has
+     * no checkpoints.
+     *
+     * @throws HedgerowException OVERLOADED after {@link #ADMISSION_MAX}
+     */
+    public <T extends @Nullable Object> T runRequest(
+            String owner, Function<ResourceAccount, T> work) {
+        return runBorrowing(
+                new Job(owner),
+                given -> {
+                    if (given instanceof Account account && account.borrows) {
+                        account.admit();
+                    }
+                    return work.apply(given);
+                });
+    }
+
     /** Memory from the pool that outlasts a call, until it is closed. */
     public interface Lease extends ResourceAccount, AutoCloseable {
         @Override
@@ -303,6 +323,35 @@ public final class WorkScheduler {
             sliceBegan = clock.nanos();
         }
 
+        void admit() {
+            try {
+                borrow(clock.deadline(ADMISSION_MAX));
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.DEADLINE_EXCEEDED) {
+                    throw e;
+                }
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "Timed out after %d s waiting for a CPU: try again later"
+                                .formatted(ADMISSION_MAX.toSeconds()),
+                        Map.of(AdmissionControl.NOT_BEGUN, true));
+            }
+        }
+
+        private void borrow(Deadline until) {
+            loan = slots.borrow(owner, graph, until);
+            sliceBegan = clock.nanos();
+        }
+
+        @Override
+        public void pause() {
+            if (outer != null) {
+                outer.pause();
+            } else if (borrows) {
+                leave();
+            }
+        }
+
         void leave() {
             if (hasSlot) {
                 hasSlot = false;
@@ -370,10 +419,12 @@ public final class WorkScheduler {
                 return;
             }
             if (borrows) {
-                leave();
-                Thread.yield();
-                loan = slots.borrow(owner, graph, deadline);
-                sliceBegan = clock.nanos();
+                // A nested query takes the turns of this thread, and may hold its slot.
+                if (turns.orElse(this).equals(this)) {
+                    leave();
+                    Thread.yield();
+                    borrow(deadline);
+                }
                 return;
             }
             isLong = true;

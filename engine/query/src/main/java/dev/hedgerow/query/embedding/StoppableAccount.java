@@ -22,6 +22,11 @@ public record StoppableAccount(ResourceAccount account, Runnable check) implemen
     }
 
     @Override
+    public void pause() {
+        account.pause();
+    }
+
+    @Override
     public void checkpoint() {
         check.run();
         account.checkpoint();

@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -118,6 +119,41 @@ class WorkSchedulerTest {
                                 return assertThat(waiting).isOne();
                             });
         }
+    }
+
+    @Test
+    void requestHoldsItsSlotOnlyUntilItWaits() {
+        Supplier<Boolean> isFree =
+                () ->
+                        CompletableFuture.supplyAsync(
+                                        () ->
+                                                scheduler.run(
+                                                        "b",
+                                                        "",
+                                                        clock.deadline(Duration.ZERO),
+                                                        _ -> true),
+                                        Thread::startVirtualThread)
+                                .exceptionally(_ -> false)
+                                .join();
+
+        var _ =
+                scheduler.runRequest(
+                        "a",
+                        account ->
+                                account.bind(() -> {
+                                    assertThat(isFree.get()).isFalse();
+                                    clock.sleep(Duration.ZERO);
+                                    return assertThat(isFree.get()).isTrue();
+                                }));
+    }
+
+    @Test
+    void requestDoesNotWaitForTheSlotOfItsOwnQuery() {
+        boolean hasEnded =
+                scheduler.runRequest(
+                        "a", request -> scheduler.run("a", "", minute(), _ -> compute(request)));
+
+        assertThat(hasEnded).isTrue();
     }
 
     /** Passes checkpoints for longer than a time slice. */

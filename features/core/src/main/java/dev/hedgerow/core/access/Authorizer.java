@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.util.List;
@@ -84,6 +85,19 @@ public final class Authorizer {
                         on(needed, graph.id(), graph.name())
                                 .and(grant -> grant.includesBranch(branch.name())))
                 && !belongsToAnother(principal, graph, branch);
+    }
+
+    /**
+     * The origin of a schema change. A caller without that privilege on main must not hold main up
+     * (decision 0153).
+     */
+    public static Origin schemaOrigin(Principal principal, CatalogEntry graph) {
+        return allows(
+                        principal,
+                        on(Privilege.SCHEMA, graph.id(), graph.name())
+                                .and(grant -> grant.includesBranch(Branch.MAIN)))
+                ? principal.origin()
+                : principal.origin().preemptible();
     }
 
     public static boolean allowsInTenant(Principal principal, Privilege needed) {

@@ -454,7 +454,13 @@ public final class SchemaResource {
                             change.allowDataLoss());
             operation =
                     applySchema
-                            .start(tx, graph, request, requested, preview, principal.origin())
+                            .start(
+                                    tx,
+                                    graph,
+                                    request,
+                                    requested,
+                                    preview,
+                                    Authorizer.schemaOrigin(principal, graph.entry()))
                             .value();
         }
         var lines =

@@ -372,6 +372,11 @@ public final class Databases {
         }
 
         @Override
+        public Origin schemaOrigin(Graph graph) {
+            return Authorizer.schemaOrigin(principal, graph.entry());
+        }
+
+        @Override
         public void checkSchemaChange(GraphId graph, String branch, boolean addsRule) {
             Graph open =
                     authorizer.change(

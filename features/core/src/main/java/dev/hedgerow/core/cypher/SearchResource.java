@@ -164,10 +164,7 @@ public final class SearchResource {
                         call.principal(), Privilege.READ, RowResource.READ_ROWS, request.graph());
         RowSearch.Found found;
         try (GraphView view = engine.queries().releases().view(graph, at)) {
-            found =
-                    engine.charged(
-                            call.principal().account(),
-                            () -> RowSearch.search(view, graph.entry().name(), requested));
+            found = RowSearch.search(view, graph.entry().name(), requested);
         }
         return new FindResult.Page(
                 found.graph(),

@@ -131,8 +131,14 @@ public final class OperationResource {
         if (Stream.of(graph, table, request.instance(), request.volume())
                         .filter(Optional::isPresent)
                         .count()
-                > 1) {
-            throw Call.invalid("Give only one of 'graph', 'table', 'instance' and 'volume'");
+                > (request.allTenants() ? 0 : 1)) {
+            throw Call.invalid(
+                    "Give only one of 'graph', 'table', 'instance', 'volume' and 'allTenants'");
+        }
+        if (request.allTenants()) {
+            authorizer.checkOperator(
+                    principal, Privilege.ADMINISTER, "list the operations of all tenants");
+            return seen(principal, operations.list(selection, wanted));
         }
         Optional<Target> target =
                 graph.map(name -> Target.shared("graph", graphs.id(principal, name).value()))
@@ -190,7 +196,7 @@ public final class OperationResource {
                 names(operation),
                 operation.state() == State.WAITING
                         ? operations.blockedBy(operation.id()).stream()
-                                .filter(each -> isFor(principal, each))
+                                .filter(each -> canSee(principal, each))
                                 .toList()
                         : List.of());
     }
@@ -224,11 +230,17 @@ public final class OperationResource {
 
     private Operation require(Principal principal, OperationId id) {
         Operation operation = operations.require(id);
-        if (!isFor(principal, operation)) {
+        if (!canSee(principal, operation)) {
             throw HedgerowException.of(
                     Failure.OPERATION_NOT_FOUND, "There is no operation %s".formatted(id));
         }
         return operation;
+    }
+
+    private boolean canSee(Principal principal, Operation operation) {
+        return isFor(principal, operation)
+                || (principal.tenant().equals(AccessTokens.TENANT)
+                        && Authorizer.allowsInTenant(principal, Privilege.ADMINISTER));
     }
 
     /**
@@ -265,7 +277,18 @@ public final class OperationResource {
 
         authorizer.checkChanges(principal, CANCEL);
         Operation operation = require(principal, id);
-        checkStart(principal, CANCEL, operation);
+        // Only the operator gets here with the operation of another tenant.
+        if (isFor(principal, operation)) {
+            checkStart(principal, CANCEL, operation);
+        } else {
+            authorizer
+                    .audit()
+                    .announce(
+                            principal,
+                            "cancel an operation of " + operation.origin().tenant(),
+                            "",
+                            id.value());
+        }
         if (operation.kind().equals(Erase.KIND) && !operation.state().ended()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -288,9 +311,19 @@ public final class OperationResource {
 
         authorizer.checkChanges(principal, RETRY);
         Operation failed = require(principal, id);
+        if (!isFor(principal, failed)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "Cannot retry %s: use a token of its tenant '%s'"
+                            .formatted(id, failed.origin().tenant()));
+        }
         checkStart(principal, RETRY, failed);
         String graph = graphs(failed).stream().findFirst().flatMap(authorizer::name).orElse("");
-        var origin = principal.origin();
+        var origin =
+                List.of(applySchema.kind(), changeRule.kind()).contains(failed.kind())
+                        ? Authorizer.schemaOrigin(
+                                principal, authorizer.lastEntry(graphs(failed).getFirst()))
+                        : principal.origin();
         String made =
                 once.execute(
                                 call,

@@ -56,9 +56,9 @@ final class FeedResource {
                                         branch, after, request.page().limit(), request.maxRows()));
         Page page;
         try (Store.Watch watch = graph.watch(branch)) {
-            page = engine.charged(principal.account(), read);
+            page = read.get();
             if (page.feed().parts().isEmpty() && wait.isPositive() && watch.await(wait)) {
-                page = engine.charged(principal.account(), read);
+                page = read.get();
             }
         }
         // The caller can have lost the graph during the wait.

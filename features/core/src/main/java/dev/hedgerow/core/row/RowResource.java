@@ -292,9 +292,7 @@ public final class RowResource {
         }
         EntityKey.NodeKey node = nodeKey(request.type(), request.key(), schema);
         List<Commit.Revision> changes =
-                engine.charged(
-                        call.principal().account(),
-                        () -> open.history(at, schema, stored(schema, node), before, page.limit()));
+                open.history(at, schema, stored(schema, node), before, page.limit());
         boolean isKnown =
                 changes.stream()
                         .map(Commit.Revision::change)
@@ -359,8 +357,7 @@ public final class RowResource {
         ViewAddress to = Parameters.view(request.to());
         Difference.Selection selection = selection(request.selection());
         Graph open = authorizer.graph(principal, Privilege.READ, COMPARE, request.graph());
-        Difference found =
-                engine.charged(principal.account(), () -> open.diff(from, to, selection));
+        Difference found = open.diff(from, to, selection);
         return new History.Diff(
                 open.entry().name(),
                 found.from().toString(),

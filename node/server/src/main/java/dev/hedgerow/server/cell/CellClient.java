@@ -12,6 +12,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.server.rest.RestContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -156,6 +157,7 @@ public final class CellClient implements CellNetwork, AutoCloseable {
                                     HttpResponse.BodyHandlers.ofInputStream());
             response = pending;
             try {
+                ResourceAccount.current().pause();
                 return pending.get();
             } catch (ExecutionException | CancellationException e) {
                 throw failed(member, e.getCause() == null ? e : e.getCause(), canRepeat);

@@ -124,7 +124,7 @@ public enum NodeOption {
             "workers",
             "4",
             "1 to 64",
-            "The number of operations that run at the same time, for example schema changes."),
+            "The number of operations that run at the same time, for example schema changes. While long ones occupy all workers, each other tenant gets a spare one, up to 16 in total."),
     QUERY_MEMORY(
             "query-memory",
             String.valueOf(HeapBudget.GRAPHS.percent()),

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Authenticates requests, binds their records and passes them to the routes. The server listens
@@ -166,8 +167,16 @@ public final class RestContext {
         }
         var routed = new RouteCall(call, principal);
         Object request = bound.request(call);
+        Supplier<Reply> handler = () -> handle(route, routed, request);
+        return principal
+                .map(caller -> new Admission(core().engine(), caller).serve(endpoint, handler))
+                .orElseGet(handler);
+    }
+
+    private Reply handle(Route route, RouteCall routed, Object request) {
+        HttpCall call = routed.call;
         if (route.changes()) {
-            // the body can have been held back
+            // The body can have been held back, and the request can have waited for its turn.
             var _ = routed.reauthenticate();
         }
         if (route.audit().orElseThrow() instanceof Route.Audit.Announced(var details)) {
@@ -176,7 +185,7 @@ public final class RestContext {
                     .announce(
                             caller,
                             route.right().orElseThrow().action(),
-                            endpoint.path().contains("{graph}")
+                            route.endpoint().path().contains("{graph}")
                                     ? name(caller, call.parameter("graph"))
                                     : "",
                             call.toString(),

@@ -1124,6 +1124,7 @@ paths:
         - {name: table, in: query, description: "The operations on this table, which are in no other list", schema: {type: string}}
         - {name: instance, in: query, description: "Only operations on this instance of the provider", schema: {type: string}}
         - {name: volume, in: query, description: "Only operations on this volume of the provider", schema: {type: string}}
+        - {name: allTenants, in: query, description: "The operations of every tenant; only for the operator's administrators", schema: {type: boolean, default: false}}
         - {name: state, in: query, description: "`in-flight` for operations that have not ended, or `ended`", schema: {type: string, enum: [in-flight, ended]}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -1154,7 +1155,7 @@ paths:
     post:
       tags: [Operation]
       operationId: cancelOperation
-      description: "Requests cancellation. The operation stops at its next step. An ended operation does not change. This needs the right that starting the operation needs."
+      description: "Requests cancellation. The operation stops at its next step. An ended operation does not change. This needs the right that starting the operation needs. The operator's administrators can cancel the operations of any tenant."
       parameters:
         - {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
         - {$ref: "#/components/parameters/idempotencyKey"}

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.commit.Proposal;
 import dev.hedgerow.store.commit.Proposal.Verdict;
 import dev.hedgerow.store.log.TransactionId;
@@ -149,6 +150,7 @@ public final class GroupClient {
     public Verdict propose(Proposal.Reads reads, Proposal.Writes writes, Deadline deadline) {
         var verdict = new CompletableFuture<Verdict>();
         submit(new Proposal(reads, writes, verdict::complete), deadline);
+        ResourceAccount.current().pause();
         return verdict.join();
     }
 

@@ -3,6 +3,7 @@ package dev.hedgerow.store.cluster;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.commit.Change;
 import dev.hedgerow.store.commit.Proposal;
@@ -96,6 +97,7 @@ final class TimestampOracle {
                         row.length);
         var verdict = new CompletableFuture<Verdict>();
         sequencer.submit(new Proposal(Proposal.Reads.NONE, writes, verdict::complete));
+        ResourceAccount.current().pause();
         boolean isWritten = verdict.join() instanceof Verdict.Accepted;
         if (isWritten) {
             bound = next;

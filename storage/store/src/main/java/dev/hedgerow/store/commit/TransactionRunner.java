@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Store.AsyncOutcome;
 import dev.hedgerow.store.Store.Outcome;
@@ -254,6 +255,7 @@ public final class TransactionRunner {
     private <T extends @Nullable Object> Attempt<T> propose(
             TransactionAttempt transaction, T value) {
         var verdict = new CompletableFuture<Proposal.Verdict>();
+        ResourceAccount.current().pause();
         coordinator.submit(transaction.proposal(verdict::complete), transaction.deadline());
         // not interruptible: the outcome of a write that may have succeeded must be awaited
         return switch (verdict.join()) {
