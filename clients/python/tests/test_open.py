@@ -196,6 +196,16 @@ def test_directory_cannot_name_an_unregistered_server(
         assert found.urls == (node.url,)
 
 
+def test_link_in_the_working_directory_finds_no_managed_server(
+    tmp_path: Path, shared: hedgerow.LocalClient, node: Node, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("hedgerow-data").symlink_to(shared.directory)
+
+    with hedgerow.connect() as db:
+        assert db.urls == (node.url,)
+
+
 def test_killed_node_comes_back_and_each_write_counts_once(tmp_path: Path) -> None:
     with hedgerow.open(tmp_path) as db:
         graph = db.create_graph("g")

@@ -131,7 +131,10 @@ def _urls(named: str | Sequence[str]) -> tuple[str, ...]:
 
 def _running(home: Path, data: Path | None) -> list[_RunningNode]:
     """The nodes that run on this machine, or only the node of the data directory."""
-    chosen = _alive([_registry.entry_of(home, data or Path("hedgerow-data"))])
+    here = Path("hedgerow-data")
+    # A link could lead to a managed server, which only those use who name its directory.
+    is_link = data is None and os.path.islink(here)
+    chosen = [] if is_link else _alive([_registry.entry_of(home, data or here)])
     return chosen if chosen or data else _alive(_registry.unmanaged(home))
 
 

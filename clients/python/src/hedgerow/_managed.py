@@ -32,6 +32,7 @@ _POLL = 0.005
 _START_MAX = 600.0
 #: How long another process may have the directory without taking holds: it starts or stops.
 _LOCKED_MAX = 60.0
+_UNREGISTERED_POLLS = 1000
 _ANSWER_MAX = 10.0
 _RESTARTS_A_MINUTE = 3
 #: Of a database, of a restored one, and of one whose first start has not got that far.
@@ -112,6 +113,7 @@ class ManagedNode:
         self._lock = threading.Lock()
         self._hold: _Hold | None = None
         self._read_from = 0
+        self._unregistered = 0
         self._restarts: list[float] = []
         self._is_closed = False
         self._token = ""
@@ -223,7 +225,7 @@ class ManagedNode:
                     return _Hold(self.directory)
                 if (started is None or started.returncode is not None) and take_turn():
                     if _platform.is_locked(self.directory / "lock"):
-                        self._require_managed(has_waited=time.monotonic() > begun + _LOCKED_MAX)
+                        self._require_managed(waited=time.monotonic() - begun)
                     elif started and started.returncode:
                         raise self._ended("did not start")
                     else:
@@ -234,9 +236,13 @@ class ManagedNode:
                 time.sleep(_POLL)
             raise self._ended(f"did not start within {_START_MAX:g} s")
 
-    def _require_managed(self, has_waited: bool) -> None:
+    def _require_managed(self, waited: float) -> None:
+        was_announced = (self.directory / "node.json").exists()
         entry = _registry.entry_of(_platform.home(os.environ), self.directory)
-        if (entry and "holds" not in entry) or has_waited:
+        # A server that starts or stops has an unregistered file only for a moment.
+        self._unregistered = self._unregistered + 1 if was_announced and not entry else 0
+        is_server = entry and "holds" not in entry
+        if is_server or self._unregistered > _UNREGISTERED_POLLS or waited > _LOCKED_MAX:
             raise hedgerow.ConflictError(
                 f"{self.directory} is in use by 'hedgerow up' or by a Java program,"
                 " or was opened with another HOME",

@@ -269,10 +269,11 @@ public final class Platform {
 
     /**
      * Whether the standard output is a terminal, as the launcher reports. That of a container's
-     * first process does not count, because the container runtime logs it.
+     * first process or its child does not count, because the container runtime logs it.
      */
     public static boolean printsToTerminal() {
-        return System.getProperty("hedgerow.out") != null && ProcessHandle.current().pid() != 1;
+        return System.getProperty("hedgerow.out") != null
+                && ProcessHandle.current().parent().filter(parent -> parent.pid() != 1).isPresent();
     }
 
     /** The program that opens a file in the user's application for it. */

@@ -184,6 +184,7 @@ public final class ManagedNode implements AutoCloseable {
     private Hold joinOrStart(Map<String, String> settings) throws IOException {
         Deadline deadline = environment.clock().deadline(START_MAX);
         Deadline locked = environment.clock().deadline(Duration.ofMinutes(1));
+        boolean wasUnregistered = false;
         for (Process started = null; ; environment.clock().sleep(POLL)) {
             Optional<Hold> taken = Hold.take(directory, environment);
             if (taken.isPresent()) {
@@ -202,6 +203,15 @@ public final class ManagedNode implements AutoCloseable {
                 if (!isInUse || Hold.isServer(directory) || locked.passed(environment.clock())) {
                     throw ended("did not start");
                 }
+                // A server that starts or stops is unregistered only for a moment.
+                boolean isUnregistered = Hold.isUnregistered(directory);
+                if (wasUnregistered && isUnregistered) {
+                    throw ClientException.local(
+                            Failure.LOCKED,
+                            "%s is in use by a server that was started with another HOME: use the same HOME, or stop that server"
+                                    .formatted(directory));
+                }
+                wasUnregistered = isUnregistered;
             }
             started = start(settings);
         }

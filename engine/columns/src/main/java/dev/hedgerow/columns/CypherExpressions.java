@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HashKey;
@@ -36,9 +37,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CypherExpressions implements Schemas.Expressions {
     private static final Duration ROW_TIME_MAX = Duration.ofSeconds(2);
+    private static final Duration ROW_WAIT_MAX = Duration.ofHours(1);
     private static final long ROW_BYTES_MAX = 16 << 20;
 
     private final Cypher cypher;
+    private final Clock clock;
     private final GraphData empty =
             new TablesGraph(
                     new GraphTables(
@@ -52,6 +55,7 @@ public final class CypherExpressions implements Schemas.Expressions {
         // A merge converts a row again, and must get the same value. Plain uses of the time are
         // refused; this covers the rest, such as the offset of a zone for a time without a date.
         cypher = new Cypher(environment.withTime(InstantSource.fixed(Instant.EPOCH)));
+        clock = environment.clock();
     }
 
     @Override
@@ -73,7 +77,8 @@ public final class CypherExpressions implements Schemas.Expressions {
                     cypher.prepare(query + "\nRETURN " + text + "\nAS value", empty),
                     inputs,
                     result,
-                    empty);
+                    empty,
+                    clock);
         } catch (HedgerowException e) {
             if (e.failure() != Failure.CYPHER_INVALID) {
                 throw e;
@@ -100,8 +105,21 @@ public final class CypherExpressions implements Schemas.Expressions {
                 .replaceFirst("\\.$", "");
     }
 
-    /** Whether a row converts must not depend on the memory that other work holds. */
-    private record CpuOnly(ResourceAccount caller) implements ResourceAccount {
+    /**
+     * Takes turns with other work. Whether a row converts must not depend on that work, so its
+     * memory is not charged, and its waits do not count as the row's time.
+     */
+    private static final class RowAccount implements ResourceAccount {
+        private final ResourceAccount caller = ResourceAccount.current();
+        private final Clock clock;
+        private long endNanos;
+
+        RowAccount(Clock clock) {
+            this.clock = clock;
+            caller.checkpoint();
+            endNanos = clock.nanos() + ROW_TIME_MAX.toNanos();
+        }
+
         @Override
         public void reserve(long bytes) {}
 
@@ -110,12 +128,24 @@ public final class CypherExpressions implements Schemas.Expressions {
 
         @Override
         public void checkpoint() {
+            long left = endNanos - clock.nanos();
+            if (left < 0) {
+                throw HedgerowException.of(
+                        Failure.DEADLINE_EXCEEDED,
+                        "it did not end before its deadline of %d s for one row"
+                                .formatted(ROW_TIME_MAX.toSeconds()));
+            }
             caller.checkpoint();
+            endNanos = clock.nanos() + left;
         }
     }
 
     private record Compiled(
-            PreparedQuery query, List<Property> inputs, Property result, GraphData graph)
+            PreparedQuery query,
+            List<Property> inputs,
+            Property result,
+            GraphData graph,
+            Clock clock)
             implements Schemas.Expression {
         @Override
         public Values.Outcome evaluate(List<@Nullable Object> values) {
@@ -127,17 +157,16 @@ public final class CypherExpressions implements Schemas.Expressions {
                         value == null ? null : new ColumnType(inputs.get(i).type()).visible(value));
             }
             var answer = new ArrayList<@Nullable Object>(1);
-            var turns = new CpuOnly(ResourceAccount.current());
-            turns.checkpoint();
+            var turns = new RowAccount(clock);
             try {
                 query.run(
                         graph,
                         parameters,
-                        new QueryLimits(ROW_TIME_MAX, ROW_BYTES_MAX, new Cancellation(), turns),
+                        new QueryLimits(ROW_WAIT_MAX, ROW_BYTES_MAX, new Cancellation(), turns),
                         answer::addAll);
             } catch (HedgerowException e) {
                 // If a checkpoint has stopped the work, this one does too: the row is not at fault.
-                turns.checkpoint();
+                ResourceAccount.current().checkpoint();
                 return refused("the expression fails: " + sentence(e));
             }
             Object raw = RawValues.of(result.type(), answer.getFirst());

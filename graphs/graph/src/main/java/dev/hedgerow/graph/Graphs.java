@@ -523,4 +523,11 @@ public final class Graphs {
      */
     public record CreateGraph(
             String tenant, String name, String schema, String source, String actor) {}
+
+    /** Whether the branch exists, and its writers obey a schema that is not complete. */
+    public boolean hasPendingSchema(Reader reader, GraphId graph, String branch) {
+        return BranchRecord.find(reader, graph, branch)
+                .filter(found -> found.pendingVersion() != 0)
+                .isPresent();
+    }
 }

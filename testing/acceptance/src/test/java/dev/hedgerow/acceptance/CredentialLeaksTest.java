@@ -27,10 +27,13 @@ class CredentialLeaksTest {
     @TempDir Path cloned;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
         user = Map.of("HOME", folder.resolve("home").toString());
         server = AcceptanceFixture.node(folder);
         user.forEach(server::set);
+        Files.createSymbolicLink(
+                Files.createDirectories(server.data()).resolve(".gitignore"),
+                folder.resolve("profile"));
         server.start();
     }
 
@@ -46,6 +49,11 @@ class CredentialLeaksTest {
                 .contains("hedgerow console --data '%s'".formatted(server.data()));
         assertThat(run(user, "console", "--data", server.data().toString()))
                 .contains(server.url() + "/#code=");
+    }
+
+    @Test
+    void serverWritesThroughNoLinkInANewDirectory() {
+        assertThat(folder.resolve("profile")).doesNotExist();
     }
 
     @Test

@@ -70,6 +70,12 @@ record ImportContext(
     /** The schema of the file, if there is one. */
     Optional<Schema> editedSchema() throws IOException {
         Path file = schemaFile();
+        // The import also writes this file, and a cloned repository could point it anywhere.
+        if (Files.isSymbolicLink(file)) {
+            throw UsageErrors.of(
+                    "%s must not be a symbolic link: replace it with a file, or delete it"
+                            .formatted(file));
+        }
         return Files.exists(file)
                 ? Optional.of(Schemas.parse(file.toString(), InputFiles.text(file)))
                 : Optional.empty();

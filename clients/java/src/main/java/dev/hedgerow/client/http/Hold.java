@@ -80,6 +80,11 @@ public final class Hold implements AutoCloseable {
         return registered(directory).filter(server -> server.holds().isEmpty()).isPresent();
     }
 
+    /** Whether a server has announced itself in a directory, but not in this user's registry. */
+    public static boolean isUnregistered(Path directory) {
+        return Files.exists(directory.resolve("node.json")) && registered(directory).isEmpty();
+    }
+
     private static Optional<RunningNode> registered(Path directory) {
         return RunningNode.of(Platform.home(System.getenv()), directory);
     }

@@ -29,8 +29,13 @@ public record RunningNode(
      * or else all that are not managed.
      */
     public static List<RunningNode> all(Path home, Optional<Path> data) {
+        // A link could lead to a managed server, which only those use who name its directory.
         Optional<RunningNode> chosen =
-                of(home, data.orElse(Path.of("hedgerow-data"))).filter(RunningNode::isAlive);
+                data.or(() ->
+                                Optional.of(Path.of("hedgerow-data"))
+                                        .filter(here -> !Files.isSymbolicLink(here)))
+                        .flatMap(directory -> of(home, directory))
+                        .filter(RunningNode::isAlive);
         if (data.isPresent() || chosen.isPresent()) {
             return chosen.stream().toList();
         }

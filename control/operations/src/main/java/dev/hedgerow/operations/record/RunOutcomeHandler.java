@@ -99,7 +99,7 @@ public final class RunOutcomeHandler {
             var reason =
                     new OperationError(
                             Failure.DEADLINE_EXCEEDED,
-                            "The operation of a restricted caller must end within %d hours, and within %d s once another operation waits for it. Retry it, or ask an administrator to"
+                            "The operation of a restricted caller must end within %d hours, and within %d s once another operation waits for it. An administrator can retry it without the second limit"
                                     .formatted(
                                             OperationType.DEADLINE.toHours(),
                                             Limits.PREEMPTION_GRACE.toSeconds()),

@@ -135,6 +135,12 @@ public final class Claims {
         return Records.find(transaction, id)
                 .filter(operation -> operation.status() instanceof Status.Ready)
                 .filter(types::canRun)
+                // A preempted one is left to its timer, and needs no worker to expire.
+                .filter(ready ->
+                        !ready.origin().isPreemptible()
+                                || ready.work()
+                                        .deadline()
+                                        .isAfter(operationsContext.records().now()))
                 .map(ready -> claim(transaction, ready));
     }
 

@@ -99,12 +99,12 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
         return Request.class;
     }
 
-    /** Two such operations of a tenant run one after the other. */
     @Override
     public boolean isCharged() {
         return true;
     }
 
+    /** Two such operations of a tenant run one after the other. */
     @Override
     public List<Target> targets(Request request) {
         return List.of(Target.exclusive("schemas", request.tenant()));

@@ -12,11 +12,13 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +134,36 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                 .orElseGet(() ->
                         HedgerowException.of(
                                 Failure.CANCELLED, "The operation %s was cancelled".formatted(id)));
+    }
+
+    /**
+     * A preempted change that expires while no worker runs it, as after a crash, leaves its pending
+     * schema on the branch. A change without edits abandons that.
+     */
+    void cleanUpAfter(Transaction tx, Operation failed) {
+        if (!failed.origin().isPreemptible() || failed.journal().steps() == 0) {
+            return;
+        }
+        Optional<Request> same =
+                Operations.request(failed, this)
+                        .or(() ->
+                                Operations.request(failed, migration)
+                                        .flatMap(each ->
+                                                Optional.ofNullable(each.created())
+                                                        .map(created ->
+                                                                new Request(
+                                                                        each.graph(),
+                                                                        each.branch(),
+                                                                        created,
+                                                                        List.of()))));
+        same.filter(each -> graphs.hasPendingSchema(tx, new GraphId(each.graph()), each.branch()))
+                .ifPresent(each ->
+                        operations.enqueue(
+                                tx,
+                                this,
+                                new Request(each.graph(), each.branch(), each.created(), List.of()),
+                                Origin.of(failed.origin().actor(), failed.origin().tenant())
+                                        .withParent(failed.id())));
     }
 
     @Override

@@ -91,6 +91,7 @@ public final class Engine {
         graphs.onIncompleteIndex(fillIndexes);
         applySchema = new ApplySchema(graphs, operations, erase, Failpoints.none());
         changeRule = new ChangeRule(graphs, operations, applySchema);
+        operations.onFailure(changeRule::cleanUpAfter);
         watchdog = new Watchdog(environment);
         projections = new Projections(queries, settings.workingBytes() / 2, environment);
     }

@@ -33,7 +33,13 @@ final class FillIndexes implements OperationType<FillIndexes.Request>, Branch.Ba
     @Override
     public void request(Transaction tx, GraphId graph, String branch) {
         Origin origin = Origin.of("indexes", graphs.entry(tx.snapshot(), graph).tenant());
-        var _ = operations.enqueue(tx, this, new Request(graph.value(), branch), origin);
+        // Agents can cause these on their branches, so they use the agents' share of the workers.
+        var _ =
+                operations.enqueue(
+                        tx,
+                        this,
+                        new Request(graph.value(), branch),
+                        branch.equals(Branch.MAIN) ? origin : origin.preemptible());
     }
 
     @Override

@@ -7,14 +7,17 @@ import dev.hedgerow.kernel.FairShare;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
  * One slot for each CPU. Queries are CPU-bound on virtual threads, which are not preempted, so too
@@ -37,6 +40,10 @@ final class QuerySlots {
     /** The oldest first. */
     private final SequencedSet<Loan> loans = new LinkedHashSet<>();
 
+    /** Loans that were retaken, and that their holders have not given back yet. */
+    private final Set<Loan> overdue = new LinkedHashSet<>();
+
+    private final int slots;
     private int free;
     private volatile int waiters;
 
@@ -51,6 +58,12 @@ final class QuerySlots {
     /** A slot that its holder can lose. */
     final class Loan {
         private final Deadline due = clock.deadline(LOAN_MAX);
+        private final Thread holder = Thread.currentThread();
+        private final String owner;
+
+        private Loan(String owner) {
+            this.owner = owner;
+        }
     }
 
     /**
@@ -101,6 +114,7 @@ final class QuerySlots {
     QuerySlots(Clock clock, int slots) {
         this.clock = clock;
         this.free = slots;
+        this.slots = slots;
     }
 
     int waiting() {
@@ -176,7 +190,8 @@ final class QuerySlots {
                                 : "The query waited for other queries until its deadline.");
             }
             if (!loans.isEmpty() && loans.getFirst().due.passed(clock)) {
-                giveBack(loans.getFirst());
+                overdue.add(loans.removeFirst());
+                leave();
             } else {
                 // A slot can become a loan during the wait.
                 var _ =
@@ -193,9 +208,48 @@ final class QuerySlots {
         enter(owner, graph, deadline, true);
         lock.lock();
         try {
-            var loan = new Loan();
+            var loan = new Loan(owner);
             loans.add(loan);
             return loan;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * {@link #borrow} for a new request. Work without checkpoints computes on after its slot was
+     * retaken, and could occupy all carrier threads. So a caller with too much of it waits.
+     */
+    Loan admit(String owner, Deadline deadline) {
+        while (true) {
+            Loan loan = borrow(owner, "", deadline);
+            if (!overruns(owner)) {
+                return loan;
+            }
+            giveBack(loan);
+            if (deadline.passed(clock)) {
+                throw HedgerowException.of(Failure.DEADLINE_EXCEEDED);
+            }
+            clock.sleep(LOAN_MAX);
+        }
+    }
+
+    /** The launcher provides six carrier threads more than there are CPUs. */
+    private boolean overruns(String owner) {
+        lock.lock();
+        try {
+            if (overdue.isEmpty()) {
+                return false;
+            }
+            List<String> computing =
+                    Stream.concat(loans.stream(), overdue.stream())
+                            .filter(loan -> loan.holder.getState() == Thread.State.RUNNABLE)
+                            .map(loan -> loan.owner)
+                            .filter(other ->
+                                    FairShare.tenant(other).equals(FairShare.tenant(owner)))
+                            .toList();
+            return computing.size() > slots + 2
+                    || Collections.frequency(computing, owner) > slots + 1;
         } finally {
             lock.unlock();
         }
@@ -207,6 +261,8 @@ final class QuerySlots {
         try {
             if (loans.remove(loan)) {
                 leave();
+            } else {
+                overdue.remove(loan);
             }
         } finally {
             lock.unlock();

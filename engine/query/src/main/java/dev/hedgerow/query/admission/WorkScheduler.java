@@ -325,7 +325,8 @@ public final class WorkScheduler {
 
         void admit() {
             try {
-                borrow(clock.deadline(ADMISSION_MAX));
+                loan = slots.admit(owner, clock.deadline(ADMISSION_MAX));
+                sliceBegan = clock.nanos();
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.DEADLINE_EXCEEDED) {
                     throw e;
@@ -336,11 +337,6 @@ public final class WorkScheduler {
                                 .formatted(ADMISSION_MAX.toSeconds()),
                         Map.of(AdmissionControl.NOT_BEGUN, true));
             }
-        }
-
-        private void borrow(Deadline until) {
-            loan = slots.borrow(owner, graph, until);
-            sliceBegan = clock.nanos();
         }
 
         @Override
@@ -423,7 +419,8 @@ public final class WorkScheduler {
                 if (turns.orElse(this).equals(this)) {
                     leave();
                     Thread.yield();
-                    borrow(deadline);
+                    loan = slots.borrow(owner, graph, deadline);
+                    sliceBegan = clock.nanos();
                 }
                 return;
             }

@@ -156,6 +156,22 @@ class WorkSchedulerTest {
         assertThat(hasEnded).isTrue();
     }
 
+    @Test
+    void callerWhoseRequestsNeverYieldWaitsWhileOthersAreAdmitted() {
+        var slots = new QuerySlots(clock, 1);
+        // This thread is running, so its loans count as work without checkpoints.
+        QuerySlots.Loan first = slots.admit("x/a", minute());
+        var _ = slots.admit("x/a", minute());
+
+        fails(
+                Failure.DEADLINE_EXCEEDED,
+                () -> slots.admit("x/a", clock.deadline(Duration.ofMillis(200))));
+        slots.giveBack(slots.admit("x/b", minute()));
+        slots.giveBack(slots.admit("y/a", minute()));
+        slots.giveBack(first);
+        slots.giveBack(slots.admit("x/a", minute()));
+    }
+
     /** Passes checkpoints for longer than a time slice. */
     private boolean compute(ResourceAccount account) {
         for (Deadline end = clock.deadline(Duration.ofMillis(25)); !end.passed(clock); ) {

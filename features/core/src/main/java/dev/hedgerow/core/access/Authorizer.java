@@ -91,11 +91,13 @@ public final class Authorizer {
      * The origin of a schema change. A caller without that privilege on main must not hold main up
      * (decision 0153).
      */
-    public static Origin schemaOrigin(Principal principal, CatalogEntry graph) {
+    public static Origin schemaOrigin(Principal principal, Graph graph) {
+        Branch main = graph.branch(Branch.MAIN);
         return allows(
                         principal,
-                        on(Privilege.SCHEMA, graph.id(), graph.name())
-                                .and(grant -> grant.includesBranch(Branch.MAIN)))
+                        main.rules().isProtected() ? Privilege.ADMINISTER : Privilege.SCHEMA,
+                        graph.entry(),
+                        main)
                 ? principal.origin()
                 : principal.origin().preemptible();
     }

@@ -460,7 +460,7 @@ public final class SchemaResource {
                                     request,
                                     requested,
                                     preview,
-                                    Authorizer.schemaOrigin(principal, graph.entry()))
+                                    Authorizer.schemaOrigin(principal, graph))
                             .value();
         }
         var lines =

@@ -373,7 +373,7 @@ public final class Databases {
 
         @Override
         public Origin schemaOrigin(Graph graph) {
-            return Authorizer.schemaOrigin(principal, graph.entry());
+            return Authorizer.schemaOrigin(principal, graph);
         }
 
         @Override

@@ -294,10 +294,8 @@ public final class OperationResource {
                     Failure.WRONG_STATE,
                     "An erasure cannot be cancelled, because it would leave half of the data");
         }
-        once.execute(
-                call,
-                "cancel " + id,
-                tx -> operations.cancel(tx, id, principal.actor()).id().value());
+        String actor = principal.actor() + (isFor(principal, operation) ? "" : " (operator)");
+        once.execute(call, "cancel " + id, tx -> operations.cancel(tx, id, actor).id().value());
         return seen(principal, require(principal, id));
     }
 
@@ -322,7 +320,12 @@ public final class OperationResource {
         var origin =
                 List.of(applySchema.kind(), changeRule.kind()).contains(failed.kind())
                         ? Authorizer.schemaOrigin(
-                                principal, authorizer.lastEntry(graphs(failed).getFirst()))
+                                principal,
+                                authorizer.graph(
+                                        principal,
+                                        Privilege.READ,
+                                        RETRY,
+                                        graphs(failed).getFirst().value()))
                         : principal.origin();
         String made =
                 once.execute(

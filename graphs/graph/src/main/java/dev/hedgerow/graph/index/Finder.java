@@ -8,6 +8,7 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
@@ -59,6 +60,7 @@ public final class Finder {
         var found = new ArrayList<Found>();
         Iterator<Entry> candidates = candidates(type, values, after, limit);
         while (found.size() < limit && candidates.hasNext()) {
+            ResourceAccount.current().checkpoint();
             Entry entry = candidates.next();
             Ref ref = GraphKeys.ref(type, entry.key());
             Map<Integer, Object> row = rowMapper.values(ref, entry.value());

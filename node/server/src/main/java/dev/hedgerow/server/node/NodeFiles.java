@@ -12,6 +12,7 @@ import dev.hedgerow.kernel.PrivateFolders;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -187,7 +188,7 @@ public final class NodeFiles {
     private void hideFromGit() {
         Path file = data.resolve(".gitignore");
         try {
-            if (!Files.exists(tokenFile()) && !Files.exists(file)) {
+            if (!Files.exists(tokenFile()) && !Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
                 Files.writeString(file, "*\n!.gitkeep\n");
             }
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.live.LiveServer;
@@ -10,6 +11,7 @@ import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTier
 @Timeout(120)
 class AdmissionTest {
     private static final String SCHEMA = "node A { id: I64 @key  v: I64? %s }";
@@ -93,7 +96,7 @@ class AdmissionTest {
                     "/v1/graphs",
                     Map.of("name", "g", "schema", SCHEMA.formatted("")));
             server.ask(agent, "POST", "/v1/graphs/g/branches", Map.of("name", "agent/a"));
-            server.cypher(agent, "g", "agent/a", "UNWIND range(1, 30000) AS i CREATE (:A {id: i})");
+            server.cypher(agent, "g", "agent/a", "UNWIND range(1, 60000) AS i CREATE (:A {id: i})");
             String slow = apply(server, agent, "agent/a", SLOW);
             String path = "/v1/operations/" + slow;
             String list = "/v1/operations?allTenants=true&state=in-flight";
@@ -123,6 +126,53 @@ class AdmissionTest {
             assertThat(server.post(path + "/retry", null).status()).isEqualTo(403);
             assertThat(server.audit(""))
                     .anyMatch(entry -> entry.contains("cancel an operation of acme"));
+        }
+    }
+
+    @Test
+    void conversionThatExpiresDuringARestartLeavesNoPendingSchema() throws IOException {
+        String slow;
+        Instant later;
+        try (var server = new LiveServer(folder)) {
+            String writer =
+                    server.post("/v1/tokens", Map.of("name", "w", "right", "write")).text("token");
+            server.post("/v1/graphs", Map.of("name", "g", "schema", SCHEMA.formatted("")));
+            assertThat(
+                            server.ask(
+                                            server.token(),
+                                            "PUT",
+                                            "/v1/graphs/g/branches/main",
+                                            Map.of("protected", true))
+                                    .status())
+                    .isEqualTo(200);
+            server.ask(writer, "POST", "/v1/graphs/g/branches", Map.of("name", "draft"));
+            server.cypher(writer, "g", "draft", "UNWIND range(1, 60000) AS i CREATE (:A {id: i})");
+            slow = apply(server, writer, "draft", SLOW);
+            Eventually.holds(() ->
+                    assertThat(
+                                    server.get("/v1/operations/" + slow)
+                                            .json()
+                                            .at("/progress/done")
+                                            .asInt(0))
+                            .isPositive());
+            apply(server, server.token(), "main", "w: I64?");
+            later = server.environment().clock().instant().plusSeconds(40);
+        }
+        try (var server = LiveServer.startedAt(later, folder, List.of())) {
+            assertThat(server.ended(slow).get("state").asString()).isEqualTo("expired");
+
+            Eventually.holds(() ->
+                    assertThat(
+                                    server.post(
+                                                    "/v1/graphs/g/schema/plan",
+                                                    Map.of(
+                                                            "on",
+                                                            "draft",
+                                                            "schema",
+                                                            SCHEMA.formatted("")))
+                                            .json()
+                                            .get("steps"))
+                            .isEmpty());
         }
     }
 
