@@ -410,7 +410,7 @@ export interface ChangeView {
     label: string;
     /** The node, or the source and the target of a relationship */
     nodes: Caption[];
-    /** The changed properties: texts first, identifiers and times last */
+    /** The changed properties, or all of a node that the merge joins: texts first, identifiers and times last */
     fields: ChangedField[];
     /** The label and the captions as text */
     subject: string;
@@ -437,6 +437,8 @@ export interface ChangedField {
     words?: Span[];
     /** The cosine of two vectors */
     similarity?: number;
+    /** True for an unchanged property of a node that the merge joins; otherwise absent */
+    kept?: boolean;
 }
 
 /** A row with the same key and other values in both results. */

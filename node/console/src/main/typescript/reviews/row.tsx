@@ -92,7 +92,7 @@ function Vector({ change, field, whole }: { change: Change; field: ChangedField;
         // a name with escapes is not that of the property
         setValues(old && now ? { before: old, after: now } : (old ?? now ?? data ?? before));
     };
-    const changed = field.before && field.similarity === undefined && change.op === "update";
+    const changed = field.before && !field.kept && field.similarity === undefined && change.op === "update";
     return (
         <>
             <button
@@ -117,7 +117,7 @@ export function Field({ change, field, options }: { change: Change; field: Chang
     if (kind === "vector") {
         return <Vector change={change} field={field} whole={options.whole} />;
     }
-    if (change.op !== "update") {
+    if (change.op !== "update" || field.kept) {
         return <Value kind={kind} text={after ?? before!} />;
     }
     const isEditable =

@@ -34,8 +34,9 @@ function Row({ change, columns, options }: { change: Change; columns: string[]; 
             </th>
             {columns.map((key) => {
                 const [field, kept] = [changed.get(key), all.get(key) ?? null];
+                const isChanged = change.op === "update" && !field?.kept;
                 return (
-                    <td key={key} className={!field ? "faint" : change.op === "update" ? "changed-cell" : undefined}>
+                    <td key={key} className={!field ? "faint" : isChanged ? "changed-cell" : undefined}>
                         <div>
                             {field ? (
                                 <Field change={change} field={field} options={options} />

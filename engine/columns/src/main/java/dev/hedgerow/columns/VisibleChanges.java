@@ -40,7 +40,7 @@ public final class VisibleChanges {
         }
         return Optional.of(
                 switch (change) {
-                    case Change.OfNode(_, _, Optional<Node> before, Optional<Node> after) ->
+                    case Change.OfNode(_, _, Optional<Node> before, Optional<Node> after, _) ->
                             new GraphHistory.Change(
                                     id(after.or(() -> before).orElseThrow()),
                                     row(before.or(() -> after).orElseThrow()),

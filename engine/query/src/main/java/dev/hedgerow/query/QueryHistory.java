@@ -193,7 +193,11 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                 };
         var page =
                 MergePreview.Page.visiting((_, change, _) ->
-                        VisibleChanges.of(change, version.schema().isOpen()).ifPresent(add));
+                        VisibleChanges.of(change, version.schema().isOpen())
+                                // A join can leave the target's node as it is.
+                                .filter(each ->
+                                        !change.isJoined() || !each.before().equals(each.after()))
+                                .ifPresent(add));
         if (!graph().previewMerge(request, page, wanted.into()).from().equals(wanted.from())) {
             // The merged branch has got another commit.
             changes.clear();

@@ -186,7 +186,7 @@ final class PendingEntry {
         if (!row.after().or(row::before).orElseThrow().labels().equals(List.of(label))) {
             notes.add("Its labels are %s.".formatted(row.label()));
         }
-        for (String name : row.differing()) {
+        for (String name : row.shown()) {
             if (!shown.contains(name) && row.after().isPresent()) {
                 Function<Optional<State>, String> value =
                         state ->
@@ -198,6 +198,7 @@ final class PendingEntry {
                                 .formatted(
                                         ValueTexts.property(name),
                                         row.before().isPresent()
+                                                        && !row.verb(name).equals(ChangedRow.KEPT)
                                                 ? value.apply(row.before()) + " → "
                                                 : "",
                                         value.apply(row.after())));

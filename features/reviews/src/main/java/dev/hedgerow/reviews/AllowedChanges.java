@@ -8,18 +8,22 @@ import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
+import dev.hedgerow.schema.OpenRow;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -32,7 +36,9 @@ import java.util.stream.Stream;
  * <tr><td>a new relationship at an existing node<td>its type in {@link Rule#attach}
  * <tr><td>another value of a property<td>that property in {@link Rule#updates}
  * <tr><td>a deletion, or an update after which the old row is not found<td>a share of the deletions
+ * <tr><td>a join that leaves the existing node unchanged<td>nothing
  * <tr><td>a new label of an existing node<td>a person
+ * <tr><td>a copy of a node that is pending on a standing branch<td>a person
  * </table>
  *
  * <p>An entry of a {@link ChangeInterpreter} counts as one row, and can need a person in any case.
@@ -41,7 +47,7 @@ final class AllowedChanges {
     private final Rule rule;
     private final Set<EntityKey> deleted = new HashSet<>();
 
-    private final Set<EntityKey> created = new HashSet<>();
+    private final Set<EntityKey.NodeKey> created = new HashSet<>();
 
     /** The new relationships whose types the rule does not name. */
     private final Set<Link> links = new LinkedHashSet<>();
@@ -57,6 +63,7 @@ final class AllowedChanges {
      * Returns how many rows of the merge count, and how many of them as deleted.
      *
      * @param rows all that the merge changes
+     * @param memories the standing branches from which no new node may be copied
      * @throws AutomaticMerges.Declined for the first change that the rule does not allow
      */
     static Amount of(
@@ -65,6 +72,7 @@ final class AllowedChanges {
             Effect effect,
             Rule rule,
             long rows,
+            List<String> memories,
             Optional<Function<List<ChangedRow>, Interpretation>> interpreter) {
         var changes = new AllowedChanges(rule);
         var kept = new LinkedHashMap<EntityKey, ChangedRow>();
@@ -95,8 +103,34 @@ final class AllowedChanges {
                 .filter(link -> !attached.contains(link.key()))
                 .forEach(link ->
                         changes.requireAmongNewNodes(link, interpreted.contains(link.key())));
+        changes.requireNoCopies(graph, memories);
         return new Amount(
                 rows - interpreted.size() + meaning.entries().size(), changes.deleted.size());
+    }
+
+    /**
+     * A cherry-pick, revert or unify copies a node with its id. A standing branch follows main
+     * without a review, so it would join its pending node with the copy unseen.
+     */
+    private void requireNoCopies(Graph graph, List<String> memories) {
+        List<EntityKey.NodeKey> random =
+                created.stream()
+                        .filter(node ->
+                                node.key().getFirst() instanceof UUID id
+                                        && !OpenRow.DerivedIds.isDerived(id))
+                        .toList();
+        if (random.isEmpty()) {
+            return;
+        }
+        for (String memory : memories) {
+            ResourceAccount.current().checkpoint();
+            try (GraphView view = graph.view(new ViewAddress.Head(memory))) {
+                require(
+                        random.stream().allMatch(node -> view.node(node).isEmpty()),
+                        "It copies a node that is pending on %s",
+                        memory);
+            }
+        }
     }
 
     private void add(Change change) {
@@ -112,8 +146,8 @@ final class AllowedChanges {
             addUpdate(row);
         } else if (change.kind() == Change.Kind.INSERTED) {
             List<String> labels = row.after().orElseThrow().labels();
-            if (change instanceof Change.OfNode) {
-                created.add(change.key());
+            if (change instanceof Change.OfNode node) {
+                created.add(node.key());
             } else if (!rule.attach().contains(labels.getFirst())) {
                 links.add(
                         new Link(

@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Turns;
 import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.Counts;
@@ -257,10 +258,25 @@ public final class AutomaticMerges {
                     || rows > ChangeInterpreter.ROWS_PER_ENTRY * rule.perReview().rows()) {
                 requireWithin(new Amount(rows, 0), rule.perReview(), "by it");
             }
+            List<String> memories = otherMemories(author, graph, merge.from());
             return core.preview(
                     author,
                     graph,
-                    () -> AllowedChanges.of(graph, merge, effect, rule, rows, interpreter));
+                    () ->
+                            AllowedChanges.of(
+                                    graph, merge, effect, rule, rows, memories, interpreter));
+        }
+    }
+
+    /** The standing branches that the author can have copied from. A memory's token reads none. */
+    private List<String> otherMemories(Principal author, Graph graph, String source) {
+        if (author.credential().memoryOnly()) {
+            return List.of();
+        }
+        try (var now = core.store().snapshot()) {
+            return GraphSettings.standing(now, graph.id()).stream()
+                    .filter(name -> !name.equals(source))
+                    .toList();
         }
     }
 

@@ -125,7 +125,7 @@ public final class Checks {
                     notRun.put(
                             check.name(),
                             "It is a check of %s on %s, and runs at the expense of nobody else"
-                                    .formatted(of.owner(), branch));
+                                    .formatted(of.actor(), branch));
                 } else if (mentions(check, incomplete)) {
                     isTransient.set(true);
                     notRun.put(

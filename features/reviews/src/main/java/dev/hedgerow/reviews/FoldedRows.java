@@ -82,7 +82,7 @@ final class FoldedRows {
         parts.forEach((part, text) ->
                 column(prefix + "(" + part + ")", owner, false, isSample)
                         .ifPresent(column -> add(column, DISTINCT_MAX, text, () -> text)));
-        for (String name : row.differing()) {
+        for (String name : row.shown()) {
             String verb = row.verb(name);
             if (verb.isEmpty()) {
                 continue;
@@ -177,7 +177,11 @@ final class FoldedRows {
                                 + " "
                                 + constant(column)
                                         .filter(_ -> column.last != null)
-                                        .map(text -> "becomes " + text)
+                                        .map(text ->
+                                                (column.verbs.equals(Set.of(ChangedRow.KEPT))
+                                                                ? "stays "
+                                                                : "becomes ")
+                                                        + text)
                                         .orElse(String.join(" or ", column.verbs)));
             }
         });

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Keeps a merge from bringing the pending work of another owner (decision 0132).
+ * Keeps a merge from bringing the pending work of another owner (decision 0132). An owner is an
+ * actor, so a user and each of her agents are different owners (decision 0152).
  *
  * <p>A target counts every commit that a merge brings as merged, also one that the source has
  * undone since. No difference shows such a commit, and the later merge of its own branch changes
@@ -65,14 +66,14 @@ record ForeignCommits(Core core) {
 
     private static boolean isSuspect(Branch from, Branch into, boolean isReview) {
         boolean isOfAgent = from.rules().isPrivate();
-        // The user who has created main has not entrusted it to every agent of theirs.
+        // A restricted token can have the name of the token that created main.
         boolean hasOneOwner =
-                from.owner().equals(into.owner()) && (!isOfAgent || into.rules().isPrivate());
+                from.actor().equals(into.actor()) && (!isOfAgent || into.rules().isPrivate());
         return (isReview || isOfAgent) && !hasOneOwner;
     }
 
     private static Optional<String> obstacle(Graph graph, MergeRequest merge, Branch suspect) {
-        return graph.thirdBranches(merge, each -> !each.owner().equals(suspect.owner())).stream()
+        return graph.thirdBranches(merge, each -> !each.actor().equals(suspect.actor())).stream()
                 .filter(each -> each.holder().isPresent() || each.isCovered())
                 .findFirst()
                 .map(each -> advice(suspect, merge, each));
@@ -84,7 +85,7 @@ record ForeignCommits(Core core) {
                 .formatted(
                         suspect.name(),
                         brought.branch().name(),
-                        brought.branch().owner(),
+                        brought.branch().actor(),
                         merge.into(),
                         holder,
                         merge.into());
@@ -127,12 +128,12 @@ record ForeignCommits(Core core) {
                 into.parent().filter(parent -> !parent.equals(from)).isEmpty()
                         && (!into.isReparented() || from.equals(Branch.MAIN));
         if (RestrictedTokens.includes(principal)
-                && !into.owner().equals(Principal.person(principal.actor()))
+                && !into.actor().equals(principal.actor())
                 && !isChosen) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "The branch %s belongs to %s, so the token of %s may merge only its parent into it, and a new parent only if that is main: cherry-pick the wanted commits of %s"
-                            .formatted(into.name(), into.owner(), principal.actor(), from));
+                            .formatted(into.name(), into.actor(), principal.actor(), from));
         }
     }
 

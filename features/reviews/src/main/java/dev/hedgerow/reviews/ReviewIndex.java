@@ -281,13 +281,14 @@ record ReviewIndex(
             }
             ChangedRow row = ChangedRow.of(change);
             boolean isReadable =
-                    between(change.key(), target, source)
-                            .map(ChangedRow::of)
-                            .filter(read ->
-                                    read.before().equals(row.before())
-                                            && read.after().equals(row.after())
-                                            && read.nodes().equals(row.nodes()))
-                            .isPresent();
+                    !change.isJoined()
+                            && between(change.key(), target, source)
+                                    .map(ChangedRow::of)
+                                    .filter(read ->
+                                            read.before().equals(row.before())
+                                                    && read.after().equals(row.after())
+                                                    && read.nodes().equals(row.nodes()))
+                                    .isPresent();
             Row indexed = Row.of(position, row, values, isReadable ? null : change, this::shared);
             var _ =
                     reserve(

@@ -273,7 +273,8 @@ final class Rebuild {
                                     Optional.empty(),
                                     (done, _) -> steps.progress().at(done, "rows"),
                                     LoadRequest.Mode.SYNC,
-                                    Optional.empty()))
+                                    Optional.empty(),
+                                    false))
                     .orThrow()
                     .commit();
         }

@@ -36,6 +36,15 @@ public sealed interface Change {
         };
     }
 
+    /**
+     * Whether a merge makes one node of two that its branches created separately. Only the visible
+     * changes of a preview report this. They list it as an update, even if the target's node stays
+     * as it is.
+     */
+    default boolean isJoined() {
+        return false;
+    }
+
     /** Whether an open graph's entity was deleted, and another one has got its id. */
     default boolean isReplaced() {
         return kind() == Kind.UPDATED
@@ -91,7 +100,11 @@ public sealed interface Change {
                                         decoded(old.values(), true),
                                         old.version());
                 yield new OfNode(
-                        kind(), node.key(), node.before().map(copy), node.after().map(copy));
+                        kind(),
+                        node.key(),
+                        node.before().map(copy),
+                        node.after().map(copy),
+                        isJoined());
             }
             case OfEdge edge -> {
                 UnaryOperator<Edge> copy =
@@ -209,9 +222,21 @@ public sealed interface Change {
      *
      * @param before the old node; empty for an insert, and in the feed
      * @param after the new node; empty for a deletion
+     * @param isJoined see {@link Change#isJoined}
      */
-    record OfNode(Kind kind, EntityKey.NodeKey key, Optional<Node> before, Optional<Node> after)
-            implements Change {}
+    record OfNode(
+            Kind kind,
+            EntityKey.NodeKey key,
+            Optional<Node> before,
+            Optional<Node> after,
+            boolean isJoined)
+            implements Change {
+        /** A change that joins no nodes. */
+        public OfNode(
+                Kind kind, EntityKey.NodeKey key, Optional<Node> before, Optional<Node> after) {
+            this(kind, key, before, after, false);
+        }
+    }
 
     /**
      * A changed edge.

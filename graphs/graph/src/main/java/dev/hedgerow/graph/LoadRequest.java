@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param mode for rows that name no operation
  * @param tables for an open graph whose sources have labels and relationship types, and not its
  *     stored rows
+ * @param mapsIds see {@link WriteRequest#mapsIds}
  */
 public record LoadRequest(
         String branch,
@@ -28,7 +29,8 @@ public record LoadRequest(
         Optional<IdempotencyKey> idempotencyKey,
         Progress progress,
         Mode mode,
-        Optional<Tables> tables) {
+        Optional<Tables> tables,
+        boolean mapsIds) {
     public LoadRequest {
         sources = List.copyOf(sources);
     }
@@ -49,7 +51,8 @@ public record LoadRequest(
                 idempotencyKey,
                 progress,
                 Mode.MERGE,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** A request without an idempotency key and without progress reports. */
@@ -59,12 +62,26 @@ public record LoadRequest(
 
     public LoadRequest mode(Mode requested) {
         return new LoadRequest(
-                branch, sources, message, actor, idempotencyKey, progress, requested, tables);
+                branch,
+                sources,
+                message,
+                actor,
+                idempotencyKey,
+                progress,
+                requested,
+                tables,
+                mapsIds);
     }
 
     public LoadRequest ofTables(Optional<Tables> given) {
         return new LoadRequest(
-                branch, sources, message, actor, idempotencyKey, progress, mode, given);
+                branch, sources, message, actor, idempotencyKey, progress, mode, given, mapsIds);
+    }
+
+    /** Returns this request with {@link #mapsIds} set. */
+    public LoadRequest mappingIds(boolean maps) {
+        return new LoadRequest(
+                branch, sources, message, actor, idempotencyKey, progress, mode, tables, maps);
     }
 
     /**
@@ -105,7 +122,7 @@ public record LoadRequest(
 
     public LoadRequest withSources(List<RowSource> others) {
         return new LoadRequest(
-                branch, others, message, actor, idempotencyKey, progress, mode, tables);
+                branch, others, message, actor, idempotencyKey, progress, mode, tables, mapsIds);
     }
 
     /** Receives the progress of a load. */

@@ -154,7 +154,7 @@ public final class UniqueClaims {
         var moves = new ArrayList<Move>();
         for (Change change : changes) {
             switch (change) {
-                case Change.OfNode(_, _, Optional<Node> before, Optional<Node> after) ->
+                case Change.OfNode(_, _, Optional<Node> before, Optional<Node> after, _) ->
                         collect(
                                 rows.of(after.or(() -> before).orElseThrow().type()),
                                 change,

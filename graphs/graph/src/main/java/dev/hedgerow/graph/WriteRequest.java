@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param message at most 4,096 characters, may be empty
  * @param actor who writes
  * @param statement the statement that computed the rows, if there is one
+ * @param mapsIds whether a generated node id that the branch lacks stands for an id derived from it
+ *     and the actor, so that the writer cannot choose one
  */
 public record WriteRequest(
         String branch,
@@ -22,7 +24,8 @@ public record WriteRequest(
         String message,
         String actor,
         Optional<IdempotencyKey> idempotencyKey,
-        Optional<Statement> statement) {
+        Optional<Statement> statement,
+        boolean mapsIds) {
     public WriteRequest {
         rows = List.copyOf(rows);
     }
@@ -35,7 +38,7 @@ public record WriteRequest(
             String message,
             String actor,
             Optional<IdempotencyKey> idempotencyKey) {
-        this(branch, rows, ifHead, message, actor, idempotencyKey, Optional.empty());
+        this(branch, rows, ifHead, message, actor, idempotencyKey, Optional.empty(), false);
     }
 
     /** A request without a condition, a message or a key. */
@@ -45,20 +48,35 @@ public record WriteRequest(
 
     public WriteRequest ifHead(CommitTimestamp head) {
         return new WriteRequest(
-                branch, rows, Optional.of(head), message, actor, idempotencyKey, statement);
+                branch,
+                rows,
+                Optional.of(head),
+                message,
+                actor,
+                idempotencyKey,
+                statement,
+                mapsIds);
     }
 
     public WriteRequest message(String text) {
-        return new WriteRequest(branch, rows, ifHead, text, actor, idempotencyKey, statement);
+        return new WriteRequest(
+                branch, rows, ifHead, text, actor, idempotencyKey, statement, mapsIds);
     }
 
     public WriteRequest idempotent(IdempotencyKey key) {
-        return new WriteRequest(branch, rows, ifHead, message, actor, Optional.of(key), statement);
+        return new WriteRequest(
+                branch, rows, ifHead, message, actor, Optional.of(key), statement, mapsIds);
     }
 
     /** Returns this request with the statement that computed its rows. */
     public WriteRequest computedBy(Statement origin) {
         return new WriteRequest(
-                branch, rows, ifHead, message, actor, idempotencyKey, Optional.of(origin));
+                branch, rows, ifHead, message, actor, idempotencyKey, Optional.of(origin), mapsIds);
+    }
+
+    /** Returns this request with {@link #mapsIds} set. */
+    public WriteRequest mappingIds(boolean maps) {
+        return new WriteRequest(
+                branch, rows, ifHead, message, actor, idempotencyKey, statement, maps);
     }
 }

@@ -73,7 +73,13 @@ final class AgentOptions {
     Connection connect(Session session, Optional<String> memory) {
         Optional<ManagedNode> managed = managed(session);
         if (session.isSignedIn()) {
-            var tokens = new AgentTokens(session, name.orElse("mcp"), branches, memory);
+            // A default would make all agents of a user one actor, with the same branches.
+            String agent =
+                    name.orElseThrow(() ->
+                            HedgerowException.of(
+                                    Failure.INVALID_REQUEST,
+                                    "An agent must have a name after a login, because branches and memories belong to that name: add --as NAME, with a different name for each agent"));
+            var tokens = new AgentTokens(session, agent, branches, memory);
             return new Connection(session.node(tokens::current), tokens::revoke);
         }
         if (name.isEmpty()) {

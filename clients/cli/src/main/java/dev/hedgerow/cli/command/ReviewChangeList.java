@@ -147,6 +147,12 @@ record ReviewChangeList(Session session, String graph, String review) {
             session.print(INDENT + "  " + view.details());
         }
         for (ChangeView.Field field : view.fields()) {
+            if (field.kept().orElse(false)) {
+                session.print(
+                        "%s    %s: %s"
+                                .formatted(INDENT, field.name(), field.after().orElseThrow()));
+                continue;
+            }
             field.before()
                     .ifPresent(value ->
                             session.print("%s  - %s: %s".formatted(INDENT, field.name(), value)));

@@ -2,6 +2,7 @@ package dev.hedgerow.core.access;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.core.catalog.GraphCreation;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphSizes;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -377,34 +378,87 @@ public final class Authorizer {
             Principal principal, Privilege needed, String what, String nameOrId, String branch) {
         Graph graph = graph(principal, needed, what, nameOrId);
         checkBranch(principal, needed, what, graph.entry(), branch);
-        if (keepsPrivate(principal, graph.entry())
-                && belongsToAnother(principal, graph.entry(), graph.branch(branch))) {
-            throw refuse(
-                    principal,
-                    what,
-                    graph.entry().name(),
-                    HedgerowException.of(
-                            Failure.FORBIDDEN,
-                            "The token of %s may not %s: the branch '%s' belongs to %s. Create a branch of your own%s"
-                                    .formatted(
-                                            principal.actor(),
-                                            what,
-                                            branch,
-                                            graph.branch(branch).actor(),
-                                            graph.branch(branch).rules().isPrivate()
-                                                    ? ""
-                                                    : ", or ask for a token with --branches '%s$'"
-                                                            .formatted(branch)),
-                            Map.of("actor", principal.actor(), "branch", branch)));
+        if (keepsPrivate(principal, graph.entry())) {
+            checkOwner(principal, what, graph.entry(), graph.branch(branch));
+        }
+        if (respectsStanding(principal, graph.entry(), branch)) {
+            try (var now = store.snapshot()) {
+                checkStanding(now, principal, what, graph.entry(), branch);
+            }
         }
         return graph;
     }
 
+    void checkOwner(Principal principal, String what, CatalogEntry graph, Branch branch) {
+        if (belongsToAnother(principal, graph, branch)) {
+            String hint =
+                    branch.rules().isPrivate()
+                            ? ""
+                            : ", or ask for a token with --branches '%s$'".formatted(branch.name());
+            throw notOwner(
+                    principal,
+                    what,
+                    graph,
+                    branch.name(),
+                    "belongs to %s. Create a branch of your own%s".formatted(branch.actor(), hint));
+        }
+    }
+
+    void checkStanding(
+            Reader reader, Principal principal, String what, CatalogEntry graph, String branch) {
+        Optional<String> agent = reservedFor(reader, principal, graph, branch);
+        if (agent.isPresent()) {
+            throw notOwner(
+                    principal,
+                    what,
+                    graph,
+                    branch,
+                    "is the memory of %s. Create a branch of your own, or ask a signed-in user or an administrator"
+                            .formatted(agent.get()));
+        }
+    }
+
+    /**
+     * The other agent whose standing branch this is, if that keeps the caller from changing it. An
+     * agent recalls its branch without a review, so no scope lets another agent's token write
+     * there.
+     */
+    public static Optional<String> reservedFor(
+            Reader reader, Principal principal, CatalogEntry graph, String branch) {
+        return respectsStanding(principal, graph, branch)
+                ? GraphSettings.standingFor(reader, graph.id(), branch)
+                        .filter(agent -> !agent.equals(principal.actor()))
+                : Optional.empty();
+    }
+
+    private static boolean respectsStanding(
+            Principal principal, CatalogEntry graph, String branch) {
+        return !branch.equals(Branch.MAIN)
+                && isToken(principal)
+                && !administersAllBranches(principal, graph);
+    }
+
+    private static boolean isToken(Principal principal) {
+        return principal.kind() != Principal.Kind.PERSON && principal.kind() != Principal.Kind.NODE;
+    }
+
+    private HedgerowException notOwner(
+            Principal principal, String what, CatalogEntry graph, String branch, String reason) {
+        return refuse(
+                principal,
+                what,
+                graph.name(),
+                HedgerowException.of(
+                        Failure.FORBIDDEN,
+                        "The token of %s may not %s: the branch '%s' %s"
+                                .formatted(principal.actor(), what, branch, reason),
+                        Map.of("actor", principal.actor(), "branch", branch)));
+    }
+
     /** A branch that a restricted token was given by its name is still not its own. */
     public void checkDeletion(Principal principal, String what, Branch branch) {
-        if (RestrictedTokens.includes(principal)
-                && !branch.owner().equals(Principal.person(principal.actor()))) {
-            throw unlisted(principal, "%s of %s".formatted(what, branch.owner()));
+        if (RestrictedTokens.includes(principal) && !branch.actor().equals(principal.actor())) {
+            throw unlisted(principal, "%s of %s".formatted(what, branch.actor()));
         }
     }
 
@@ -458,13 +512,14 @@ public final class Authorizer {
                         principal, what, entry(principal, Privilege.ADMINISTER, what, nameOrId)));
     }
 
-    /** Tokens and agents that may write only some branches do not share those that they create. */
+    /** Tokens for some branches, or for a memory, do not share the branches that they create. */
     public static boolean keepsPrivate(Principal principal, CatalogEntry graph) {
-        return principal.kind() != Principal.Kind.PERSON
-                && principal.kind() != Principal.Kind.NODE
-                && !allows(
-                        principal,
-                        on(Privilege.WRITE, graph.id(), graph.name()).and(Grant::hasAllBranches));
+        return isToken(principal)
+                && (principal.credential().memoryOnly()
+                        || !allows(
+                                principal,
+                                on(Privilege.WRITE, graph.id(), graph.name())
+                                        .and(Grant::hasAllBranches)));
     }
 
     private static boolean belongsToAnother(
@@ -474,7 +529,7 @@ public final class Authorizer {
         }
         // A prefix is shared by many tokens, so only the whole name gives one a person's branch.
         return RestrictedTokens.includes(principal)
-                && !branch.owner().equals(Principal.person(principal.actor()))
+                && !branch.actor().equals(principal.actor())
                 && !principal.ofToken().orElseThrow().namesBranch(branch.name());
     }
 

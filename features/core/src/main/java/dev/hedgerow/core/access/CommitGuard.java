@@ -36,6 +36,13 @@ public record CommitGuard(
             graph.excludeCommits(tx, branch);
         }
         authorizer.checkProtection(principal, "write", graph, found);
+        // Another actor can have taken the name of a branch that was deleted meanwhile.
+        found.filter(each -> !each.actor().equals(principal.actor()))
+                .ifPresent(each -> {
+                    authorizer.checkOwner(principal, "write", graph.entry(), each);
+                    authorizer.checkStanding(
+                            tx.snapshot(), principal, "write", graph.entry(), branch);
+                });
     }
 
     /**

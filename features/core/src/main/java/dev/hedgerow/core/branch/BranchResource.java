@@ -206,8 +206,7 @@ public final class BranchResource {
     private History.Branch details(Principal principal, Graph open, Branch branch) {
         Optional<String> parent = branch.parent();
         var may = new ArrayList<String>();
-        if (Authorizer.allows(principal, Privilege.WRITE, open.entry(), branch)
-                && Authorizer.mayCommit(principal, open, branch.name())) {
+        if (mayWrite(principal, open, branch)) {
             may.add("write");
         }
         if (Authorizer.allows(principal, Privilege.APPROVE, open.entry(), branch)) {
@@ -252,6 +251,15 @@ public final class BranchResource {
                         .map(OperationViews::withoutSteps),
                 end.map(ResponseFormats::time),
                 lifetime.flatMap(Lifetime::deleteOnMerge).orElse(false));
+    }
+
+    private boolean mayWrite(Principal principal, Graph open, Branch branch) {
+        try (var now = engine.store().snapshot()) {
+            return Authorizer.allows(principal, Privilege.WRITE, open.entry(), branch)
+                    && Authorizer.mayCommit(principal, open, branch.name())
+                    && Authorizer.reservedFor(now, principal, open.entry(), branch.name())
+                            .isEmpty();
+        }
     }
 
     /** The fork point is a timestamp of the store, which is seldom that of a commit. */

@@ -143,7 +143,7 @@ record TreeDeletion(
             } else if (!mayDelete(branch)) {
                 obstacles.add(
                         "%s may not delete %s (by %s)"
-                                .formatted(principal.actor(), name, branch.owner()));
+                                .formatted(principal.actor(), name, branch.actor()));
                 failure = Failure.FORBIDDEN;
             } else if (GraphSettings.standingFor(reader, graph.id(), name).isPresent()) {
                 obstacles.add(name + " is the standing branch of a memory");

@@ -111,6 +111,11 @@ public final class GraphSettings implements GraphPart {
         return Optional.empty();
     }
 
+    /** The names of all standing branches of a graph. */
+    public static List<String> standing(Reader reader, GraphId graph) {
+        return List.copyOf(all(reader, STANDING, graph, row -> row).keySet());
+    }
+
     public static void putStanding(Transaction tx, GraphId graph, String branch, String agent) {
         tx.put(SERVICE.key(STANDING, graph.value(), branch), Tuple.of(agent));
     }

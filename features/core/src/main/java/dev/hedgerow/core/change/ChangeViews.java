@@ -42,23 +42,20 @@ public final class ChangeViews {
             addOfRow("labels", row, ChangedRow.State::label, fields);
             addOfRow("identity", row, state -> ValueTexts.of(state.unique()), fields);
             if (row.change().isReplaced()) {
-                fields.add(
-                        new Field(
-                                "entity",
-                                "row",
-                                Optional.of("deleted"),
-                                Optional.of("created again"),
-                                Optional.empty(),
-                                Optional.empty()));
+                fields.add(entity("deleted", "created again"));
+            } else if (row.change().isJoined()) {
+                fields.add(entity("created on both branches", "joined"));
             }
         }
-        row.differing()
+        row.shown()
                 .forEach(name ->
                         fields.add(
-                                field(
-                                        name,
-                                        ChangedRow.value(row.before(), name),
-                                        ChangedRow.value(row.after(), name))));
+                                row.verb(name).equals(ChangedRow.KEPT)
+                                        ? kept(name, row.after(name))
+                                        : field(
+                                                name,
+                                                ChangedRow.value(row.before(), name),
+                                                ChangedRow.value(row.after(), name))));
         fields.sort(
                 Comparator.comparingInt((Field field) -> KINDS.indexOf(field.kind()))
                         .thenComparingInt(field ->
@@ -81,6 +78,29 @@ public final class ChangeViews {
                 details(row, captions, nodes, fields));
     }
 
+    private static Field entity(String before, String after) {
+        return new Field(
+                "entity",
+                "row",
+                Optional.of(before),
+                Optional.of(after),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static Field kept(String name, @Nullable Object value) {
+        Field plain = field(name, null, value);
+        return new Field(
+                plain.name(),
+                plain.kind(),
+                plain.after(),
+                plain.after(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(true));
+    }
+
     private static void addOfRow(
             String name,
             ChangedRow row,
@@ -93,6 +113,7 @@ public final class ChangeViews {
                             "row",
                             row.before().map(part),
                             row.after().map(part),
+                            Optional.empty(),
                             Optional.empty(),
                             Optional.empty()));
         }
@@ -142,7 +163,8 @@ public final class ChangeViews {
                         : isLong
                                 ? ValueTexts.words(was.get(), is.orElseThrow(), text -> text)
                                 : Optional.empty(),
-                similarity);
+                similarity,
+                Optional.empty());
     }
 
     /**
@@ -181,7 +203,12 @@ public final class ChangeViews {
     /** What a property becomes, as short text: its value, or the diff of a long one. */
     public static String outcome(ChangedRow row, String property) {
         Field field =
-                field(property, ChangedRow.value(row.before(), property), row.after(property));
+                row.verb(property).equals(ChangedRow.KEPT)
+                        ? kept(property, row.after(property))
+                        : field(
+                                property,
+                                ChangedRow.value(row.before(), property),
+                                row.after(property));
         boolean isEdit =
                 field.words().isPresent() && field.after().orElseThrow().length() > VALUE_MAX;
         return field.after().isEmpty()
@@ -217,7 +244,7 @@ public final class ChangeViews {
                             ? parts.isEmpty()
                             : parts.size() < FIELDS_MAX || text.length() <= SHORT;
             boolean saysLittle = kind != Change.Kind.UPDATED && field.kind().equals("identifier");
-            if (isWhole || (hasRoom && !saysLittle)) {
+            if (isWhole || row.change().isJoined() || (hasRoom && !saysLittle)) {
                 parts.add(name + ": " + text);
             } else {
                 named.add(name);
@@ -250,7 +277,7 @@ public final class ChangeViews {
                 value -> quote.apply(Excerpts.cut(value, max)) + Excerpts.unread(value, max);
         Optional<String> before = field.before().map(shown);
         Optional<String> after = field.after().map(shown);
-        if (kind != Change.Kind.UPDATED) {
+        if (kind != Change.Kind.UPDATED || field.kept().orElse(false)) {
             return after.or(() -> before).orElseThrow();
         }
         return field.words()

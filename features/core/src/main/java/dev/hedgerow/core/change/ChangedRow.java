@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param after empty for a deletion
  */
 public record ChangedRow(Change change, Optional<State> before, Optional<State> after) {
+    /** The {@link #verb} for a property that a joined node keeps from the target. */
+    public static final String KEPT = "kept";
+
     private static final int ID_BYTES = 6;
     private static final int ANCHOR = 10;
 
@@ -145,7 +148,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                                 .flatMap(each -> each.properties().stream())
                                 .map(number -> type.shape().property(number).name());
         return change.isReplaced()
-                || differing().isEmpty()
+                || (differing().isEmpty() && !change.isJoined())
                 || !last().unique().containsAll(old.unique())
                 || Stream.concat(old.unique().stream(), unique)
                         .anyMatch(
@@ -209,6 +212,15 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                 .toList();
     }
 
+    /** The properties that a reader sees: those that differ, and all of a joined node. */
+    public List<String> shown() {
+        return change.isJoined()
+                ? Stream.concat(differing().stream(), last().properties().keySet().stream())
+                        .distinct()
+                        .toList()
+                : differing();
+    }
+
     /**
      * Whether a long text keeps neither its beginning nor its end, so that it is no edit among
      * others.
@@ -240,10 +252,13 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
     }
 
     /**
-     * What the change does to a property that differs, such as {@code removed}. It is empty for the
-     * new name of a renamed one, because the old name says all.
+     * What the change does to a {@link #shown} property, such as {@code removed}. It is empty for
+     * the new name of a renamed one, because the old name says all.
      */
     public String verb(String name) {
+        if (change.isJoined() && Objects.equals(value(before, name), value(after, name))) {
+            return KEPT;
+        }
         Optional<String> renamed = otherName(name);
         if (renamed.isPresent()) {
             return value(after, name) == null
@@ -261,6 +276,9 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
             return List.of();
         }
         var effects = new ArrayList<String>();
+        if (change.isJoined()) {
+            effects.add("joined with the target's node");
+        }
         if (change.isReplaced()) {
             effects.add("deleted and created again");
         }
@@ -274,7 +292,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
     public String effect() {
         return Stream.concat(
                         effectsOnRow().stream(),
-                        differing().stream()
+                        shown().stream()
                                 .filter(name -> !verb(name).isEmpty())
                                 .sorted()
                                 .map(name -> ValueTexts.property(name) + " " + verb(name)))

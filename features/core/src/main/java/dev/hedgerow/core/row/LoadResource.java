@@ -7,6 +7,7 @@ import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.access.RestrictedTokens;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Form;
 import dev.hedgerow.core.route.IdempotentExecutor;
@@ -301,7 +302,8 @@ public final class LoadResource {
                         once.commitKey(principal, load.key()),
                         progress)
                 .mode(load.mode())
-                .ofTables(load.tables());
+                .ofTables(load.tables())
+                .mappingIds(RestrictedTokens.includes(principal));
     }
 
     private static LoadRequest.Mode mode(String word) {

@@ -13,6 +13,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.access.RestrictedTokens;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.Captions;
@@ -114,12 +115,13 @@ public final class RowResource {
                 rows -> {
                     new IdGuard(principal, graph, branch).check(rows);
                     return new WriteRequest(
-                            branch,
-                            rows,
-                            ifHead,
-                            body.message().orElse(""),
-                            principal.actor(),
-                            key);
+                                    branch,
+                                    rows,
+                                    ifHead,
+                                    body.message().orElse(""),
+                                    principal.actor(),
+                                    key)
+                            .mappingIds(RestrictedTokens.includes(principal));
                 };
         WriteOutcome.Committed committed =
                 authorizer

@@ -75,7 +75,7 @@ public final class BranchRetention {
         tx.put(
                 GraphKeys.detachedBranch(graph, deleted.number()),
                 Tuple.of(deleted.name(), deleted.value(false)));
-        tx.add(GraphKeys.detachedCount(graph, deleted.branch().owner()), 1);
+        tx.add(GraphKeys.detachedCount(graph, deleted.branch().payer()), 1);
     }
 
     /**
@@ -134,7 +134,7 @@ public final class BranchRetention {
 
     /** An agent's branch must not make the commits of others its own by outliving theirs. */
     private static boolean isForeign(Branch successor, Branch deleted) {
-        return successor.rules().isPrivate() && !successor.owner().equals(deleted.owner());
+        return successor.rules().isPrivate() && !successor.actor().equals(deleted.actor());
     }
 
     /**
@@ -203,7 +203,7 @@ public final class BranchRetention {
         tx.delete(GraphKeys.detachedBranch(graph, number));
         tx.delete(GraphKeys.retainedBranch(graph, number));
 
-        tx.add(GraphKeys.detachedCount(graph, branch.branch().owner()), -1);
+        tx.add(GraphKeys.detachedCount(graph, branch.branch().payer()), -1);
         return related.size();
     }
 }

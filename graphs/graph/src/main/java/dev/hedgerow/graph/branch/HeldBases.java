@@ -46,7 +46,7 @@ public final class HeldBases {
     public record Base(long branch, CommitTimestamp seen) {}
 
     private static Optional<String> payer(BranchRecord holder) {
-        return Optional.of(holder.branch().owner())
+        return Optional.of(holder.branch().payer())
                 .filter(_ -> holder.number() != BranchRecord.MAIN);
     }
 
@@ -61,7 +61,7 @@ public final class HeldBases {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "The branches of %s keep %,d merge bases, which is the limit: delete branches that were merged, or that have merged others"
-                            .formatted(holder.branch().owner(), charged));
+                            .formatted(holder.branch().payer(), charged));
         }
     }
 

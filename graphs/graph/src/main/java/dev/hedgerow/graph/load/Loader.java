@@ -27,6 +27,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
+import dev.hedgerow.graph.write.ActorIds;
 import dev.hedgerow.graph.write.CommitRequest;
 import dev.hedgerow.graph.write.Committer;
 import dev.hedgerow.graph.write.ReadCheck;
@@ -310,6 +311,7 @@ public final class Loader {
         private final RowMapper rowMapper;
         private final RowValidator validator;
         private final RowIdentities identities;
+        private final ActorIds actorIds;
         private final ExternalSorter sorter;
         private final Optional<TableLoad> tables;
         private final MessageDigest digest = IdempotencyRecord.newDigest();
@@ -343,6 +345,7 @@ public final class Loader {
             this.rowMapper = rowMapper;
             this.isLarge = isLarge;
             identities = new RowIdentities(graphContext, request.branch(), rowMapper);
+            actorIds = new ActorIds(graphContext, request.branch(), rowMapper, request.actor());
             validator =
                     new RowValidator(rowMapper, ids, Optional.of(request.mode()), VIOLATIONS_MAX);
             sorter =
@@ -363,8 +366,10 @@ public final class Loader {
         }
 
         void read() {
-            request.sources().forEach(this::read);
-            addPendingBatches();
+            try (actorIds) {
+                request.sources().forEach(this::read);
+                addPendingBatches();
+            }
             tables.ifPresent(each -> each.finish(request.mode(), !isLarge));
             progress();
         }
@@ -487,7 +492,7 @@ public final class Loader {
             for (RowBatch batch : pendingBatches) {
                 sortIfLarge();
                 BatchEncoder encoder =
-                        isLarge
+                        isLarge && !(request.mapsIds() && actorIds.appliesTo(batch))
                                 ? BatchEncoder.of(batch, rowMapper, request.mode(), ids)
                                         .orElse(null)
                                 : null;
@@ -503,7 +508,7 @@ public final class Loader {
         }
 
         private void add(Row row) {
-            validator.add(identities.identified(row));
+            validator.add(identities.identified(request.mapsIds() ? actorIds.mapped(row) : row));
             if (!isLarge && rowsForRetry.size() < RETRY_ROWS_MAX) {
                 rowsForRetry.add(row);
             }

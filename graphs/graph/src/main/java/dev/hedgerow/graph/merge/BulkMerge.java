@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -70,7 +71,11 @@ final class BulkMerge {
                 var changes = new PreviewedChanges(graphContext, inputs.states(), listing)) {
             var listed = new ListedChanges(inputs.rows(), inputs.ours(), changes);
             Result result =
-                    computeWithReservedBuffers(inputs, new Task(request, listing), listed, _ -> {});
+                    computeWithReservedBuffers(
+                            inputs,
+                            new Task(request, listing, changes::addAbsorbed),
+                            listed,
+                            _ -> {});
             return changes.preview(
                     inputs.merged(), result.conflicts(), result.rejected().violations());
         }
@@ -115,7 +120,7 @@ final class BulkMerge {
                 throw new ConcurrentChange();
             }
             MergeCommit.checkHeads(inputs.ours(), inputs.theirs(), request);
-            var task = new Task(request, MergePreview.Page.FIRST);
+            var task = new Task(request, MergePreview.Page.FIRST, _ -> {});
             Result result =
                     computeWithReservedBuffers(
                             inputs, task, BulkLoadSink.of(load, inputs.ours()), progress);
@@ -141,8 +146,9 @@ final class BulkMerge {
         }
     }
 
-    /** A request, and what to list of its conflicts. */
-    private record Task(MergeRequest request, MergePreview.Page listing) {}
+    /** A request, and what to list of its conflicts and joins. */
+    private record Task(
+            MergeRequest request, MergePreview.Page listing, Consumer<RowVersions> absorbed) {}
 
     /**
      * The result of a merge before it is published.
@@ -180,6 +186,7 @@ final class BulkMerge {
         var ofRows = new Violations(WriteOutcome.VIOLATIONS_MAX);
         var threeWayMerge =
                 new ThreeWayMerge(inputs.states(), task.request(), ofResolutions, task.listing());
+        threeWayMerge.onAbsorbed(task.absorbed());
         var types = LoadedTypes.of(inputs.ours(), inputs.rows());
         var keptEdges = new KeptEdges(inputs.states(), threeWayMerge);
         try (var decisions =

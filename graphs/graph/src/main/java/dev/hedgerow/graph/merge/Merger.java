@@ -165,6 +165,7 @@ public final class Merger {
             if (changes.readsWholeTypes()) {
                 throw new TooLarge();
             }
+            attempt.threeWayMerge.onAbsorbed(changes::addAbsorbed);
             attempt.plan(memory);
             attempt.check();
             for (ChangeSet.StagedEntity entry : attempt.changeSet.all()) {

@@ -36,6 +36,7 @@ import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -55,7 +56,8 @@ import org.jspecify.annotations.Nullable;
  * find the rows in different orders. The hash of a row covers only the parts that differ, and the
  * {@linkplain MergePreview.Page#naming names} of its nodes. A commit on the target branch therefore
  * changes the digest only if it changes the effect, or whom a reader takes it to be about. The ends
- * of relationships are sorted too, so that each is read once.
+ * of relationships are sorted too, so that each is read once. A reader sees all of a {@linkplain
+ * Change#isJoined joined} node, so its hash covers the whole row.
  */
 final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -64,6 +66,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
 
     private final boolean isVisible;
     private final boolean listsRecreated;
+    private final MergeSides sides;
     private final BranchOverlay ours;
     private final RowMapper before;
     private final RowMapper after;
@@ -87,6 +90,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         MergeSchemas schemas = sides.schemas();
         isVisible = listing.isVisible();
         listsRecreated = listing.listsRecreated();
+        this.sides = sides;
         ours = sides.ours();
         before = context.rows(schemas.target().version());
         after = schemas.rows();
@@ -141,6 +145,50 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                     change.oldValues().filter(_ -> has(before, ref)).orElse(null),
                     change.newValues().orElse(null));
         }
+    }
+
+    /**
+     * Adds a node that is joined into the target's without changing it. It is listed if it gains a
+     * label or property that way, because the source's relationships then attach to more than their
+     * author saw.
+     */
+    void addAbsorbed(RowVersions row) {
+        Ref ref = row.ref();
+        if (!isVisible || !has(before, ref) || Schema.isSystem(after.typeName(ref))) {
+            return;
+        }
+        Map<String, Object> result = parts(after, ref, row.ours());
+        if (parts(after, ref, row.theirs()).keySet().containsAll(result.keySet())
+                && labels(ref, row.theirs()).containsAll(labels(ref, row.ours()))) {
+            return;
+        }
+        Map<Integer, Object> old =
+                before.values(ref, ours.get(space -> space.row(ref)).orElseThrow().value());
+        // Otherwise the schema changes the row, and compare lists it.
+        if (parts(before, ref, old).equals(result)) {
+            list(ref, joined(ref, old, row.ours()), new TreeMap<>(), result);
+        }
+    }
+
+    private List<String> labels(Ref ref, @Nullable Map<Integer, Object> row) {
+        return row != null && after.of(ref).isOpen() ? OpenRow.of(row).labels() : List.of();
+    }
+
+    private Change joined(
+            Ref ref, @Nullable Map<Integer, Object> old, @Nullable Map<Integer, Object> now) {
+        var node = (Change.OfNode) Change.between(before.entity(ref, old), after.entity(ref, now));
+        return new Change.OfNode(node.kind(), node.key(), node.before(), node.after(), true);
+    }
+
+    /** One read of the base rules out an ordinary update. */
+    private boolean isJoin(Ref ref, Map<Integer, Object> old) {
+        Map<Integer, Object> base = sides.base(ref);
+        boolean isInherited =
+                base != null
+                        && (!after.of(ref).isOpen()
+                                || Objects.equals(
+                                        base.get(OpenRow.IDENTITY), old.get(OpenRow.IDENTITY)));
+        return !isInherited && sides.versions(ref).isCreatedTwice();
     }
 
     private static boolean has(RowMapper rows, Ref ref) {
@@ -234,14 +282,27 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         if (removed.isEmpty() && added.isEmpty()) {
             return;
         }
-        Change change = Change.between(before.entity(ref, old), after.entity(ref, now));
+        if (ref instanceof Ref.NodeRef && old != null && now != null && isJoin(ref, old)) {
+            list(ref, joined(ref, old, now), removed, parts(after, ref, now));
+        } else {
+            list(
+                    ref,
+                    Change.between(before.entity(ref, old), after.entity(ref, now)),
+                    removed,
+                    added);
+        }
+    }
+
+    private void list(
+            Ref ref, Change change, Map<String, Object> removed, Map<String, Object> added) {
+        Schema schema = (change.kind() == Change.Kind.DELETED ? before : after).schema();
         tally.add(change.key().type(), change.kind());
         boolean isRecreated = change.isRecreated();
         if (isRecreated) {
             recreated.add(change.key().type(), change.kind());
         }
         if (isRecreated == listsRecreated) {
-            page.add(ref, change.kind(), (now == null ? before : after).schema(), () -> change);
+            page.add(ref, change.kind(), schema, () -> change);
         } else {
             page.visit(ref, () -> change);
         }
@@ -255,7 +316,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                             encoded(added));
             hashes.add(sha.digest(row.encode()), NOTHING);
             if (naming.isPresent() && ref instanceof Ref.EdgeRef edge) {
-                EdgeType type = (now == null ? before : after).schema().edge(ref.type());
+                EdgeType type = schema.edge(ref.type());
                 addEnd(type.from(), edge.from());
                 addEnd(type.to(), edge.to());
             } else if (naming.isPresent()

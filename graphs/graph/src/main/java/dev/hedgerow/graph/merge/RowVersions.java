@@ -35,6 +35,11 @@ record RowVersions(
         this(ref, base, ours, theirs, false, List.of(), false);
     }
 
+    /** Whether both sides have the row, but not from a common entity in the base. */
+    boolean isCreatedTwice() {
+        return ours != null && theirs != null && (base == null || (areTwo && !joins.isEmpty()));
+    }
+
     long bytes() {
         return Sizes.of(base) + Sizes.of(ours) + Sizes.of(theirs);
     }

@@ -59,6 +59,7 @@ final class ThreeWayMerge {
     private final Collisions collisions;
     private final boolean isRevert;
     private Consumer<Ref.NodeRef> joins = _ -> {};
+    private Consumer<RowVersions> absorbed = _ -> {};
 
     /**
      * The merge policies of the target branch apply, so that the merged branch cannot resolve its
@@ -83,6 +84,11 @@ final class ThreeWayMerge {
     /** Passes on the rows of {@code RetiredId} that the merge must insert. Rows can repeat. */
     void onJoin(Consumer<Ref.NodeRef> rows) {
         joins = rows;
+    }
+
+    /** Passes on the nodes that both sides have created, and whose join leaves ours as it is. */
+    void onAbsorbed(Consumer<RowVersions> nodes) {
+        absorbed = nodes;
     }
 
     Conflicts conflicts() {
@@ -124,6 +130,12 @@ final class ThreeWayMerge {
      */
     @Nullable Map<Integer, Object> merge(RowVersions row) {
         Map<Integer, Object> merged = choose(row);
+        if (row.ref() instanceof Ref.NodeRef
+                && row.isCreatedTwice()
+                && !row.areTwo()
+                && Objects.equals(merged, row.ours())) {
+            absorbed.accept(row);
+        }
         // a cherry-pick that changes nothing makes no commit
         if (!row.areTwo() && (conflicts.isOfBranches() || !Objects.equals(merged, row.ours()))) {
             record(row.joins());

@@ -291,7 +291,7 @@ public final class RowMapper {
                     case DELETED -> RowOperation.DELETE;
                 };
         return switch (change) {
-            case Change.OfNode(_, EntityKey.NodeKey key, _, Optional<Node> after) -> {
+            case Change.OfNode(_, EntityKey.NodeKey key, _, Optional<Node> after, _) -> {
                 NodeType type = schema.node(key.type()).orElseThrow();
                 yield row(op, type, key.key(), data(type, key.key(), after.map(Node::values)));
             }

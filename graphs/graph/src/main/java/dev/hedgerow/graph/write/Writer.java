@@ -76,9 +76,12 @@ public final class Writer {
     private TypedRows typed(WriteRequest request) {
         RowMapper rows = rows(request.branch());
         var typing = new RowValidator(rows, ids(), Optional.empty(), WriteOutcome.VIOLATIONS_MAX);
-        request.rows().stream()
-                .map(new RowIdentities(graphContext, request.branch(), rows)::identified)
-                .forEach(typing::add);
+        try (var actorIds = new ActorIds(graphContext, request.branch(), rows, request.actor())) {
+            request.rows().stream()
+                    .map(row -> request.mapsIds() ? actorIds.mapped(row) : row)
+                    .map(new RowIdentities(graphContext, request.branch(), rows)::identified)
+                    .forEach(typing::add);
+        }
         return typing.rows();
     }
 

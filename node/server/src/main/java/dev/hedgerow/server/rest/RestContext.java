@@ -258,7 +258,7 @@ public final class RestContext {
                     Failure.UNAUTHENTICATED,
                     AccessTokens.isJwt(secret)
                             ? "This JWT does not have the audience of MCP"
-                            : "An agent cannot use the session of a person: run 'hedgerow mcp', or give it a token from 'hedgerow token create'");
+                            : "An agent cannot use the session of a person: run 'hedgerow mcp --as NAME', or give it a token from 'hedgerow token create'");
         }
         charge(call, principal);
         return principal;

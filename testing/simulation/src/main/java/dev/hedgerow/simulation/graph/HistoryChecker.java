@@ -184,7 +184,7 @@ final class HistoryChecker {
         ModelKey modelKey = ModelKey.of(change.key());
         Optional<BranchState.Row> row =
                 switch (change) {
-                    case Change.OfNode(var _, var _, var _, var after) ->
+                    case Change.OfNode(var _, var _, var _, var after, var _) ->
                             after.map(node ->
                                     new BranchState.Row(
                                             Snapshots.given(node.properties()), node.version()));

@@ -241,7 +241,7 @@ final class DelegationTest {
         String call =
                 "{'jsonrpc': '2.0', 'id': 1, 'method': 'tools/call', 'params': {'name': '%s', 'arguments': {'graph': 'mcp', %s}}}"
                         .formatted(tool, arguments);
-        return command(home, call.replace('\'', '"'), "mcp");
+        return command(home, call.replace('\'', '"'), "mcp", "--as", "robin");
     }
 
     @Test
@@ -259,6 +259,7 @@ final class DelegationTest {
                                 "lou"))
                 .contains("lou");
 
+        assertThat(command(home, "", "mcp")).contains("add --as NAME");
         assertThat(mcp(home, "write", "'branch': 'main', 'cypher': 'CREATE ()'"))
                 .contains("\"isError\":true");
         assertThat(mcp(home, "start_branch", "'name': 'agent/lou/1'")).contains("co_");
@@ -267,15 +268,15 @@ final class DelegationTest {
         assertThat(mcp(home, "merge", "'from': 'agent/lou/1'")).contains("rv_");
 
         assertThat(admin("GET /graphs/mcp/reviews", "").body())
-                .contains("\"author\":\"lou via mcp\"", "\"state\":\"open\"");
-        assertThat(admin("GET /tokens", "").body()).doesNotContain("lou via mcp");
+                .contains("\"author\":\"lou via robin\"", "\"state\":\"open\"");
+        assertThat(admin("GET /tokens", "").body()).doesNotContain("lou via robin");
         String session =
                 LiveServer.JSON
                         .readTree(home.resolve(".hedgerow/login.json"))
                         .get("token")
                         .asString();
         assertThat(server.tool(session, "list_graphs", Map.of()).text("detail"))
-                .contains("run 'hedgerow mcp'");
+                .contains("run 'hedgerow mcp --as NAME'");
     }
 
     @ParameterizedTest

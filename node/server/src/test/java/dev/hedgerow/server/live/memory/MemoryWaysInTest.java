@@ -232,10 +232,11 @@ final class MemoryWaysInTest {
         assertThat(
                         run(
                                 "",
-                                "mcp --memory " + memory.name(),
+                                "mcp --as wren --memory " + memory.name(),
                                 call("remember", "{'facts': [{'text': 'Anna keeps bees.'}]}")))
                 .contains("ids");
-        assertThat(run("", "memory brief --memory " + memory.name())).contains("Anna keeps bees.");
+        assertThat(run("", "memory brief --as wren --memory " + memory.name()))
+                .contains("Anna keeps bees.");
         assertThat(
                         ok(server.get("/v1/audit?user=lou"))
                                 .json()

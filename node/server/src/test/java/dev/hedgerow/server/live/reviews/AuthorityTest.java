@@ -154,9 +154,10 @@ final class AuthorityTest {
                 .isEqualTo("wrong_state");
     }
 
+    /** As the administrator, because a restricted token cannot choose the id. */
     private Answer insert(String branch, Map<String, ?> node) {
         return post(
-                robin,
+                admin,
                 "/mutate",
                 Map.of(
                         "on",

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -70,6 +71,8 @@ final class HostileAgentTest {
 
     private LiveServer server;
     private Random random = new Random(0);
+    private List<Team> teams = List.of();
+    private String person = "";
     private String agent = "";
     private String colleague = "";
     private String reviewer = "";
@@ -92,13 +95,7 @@ final class HostileAgentTest {
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
         server = new LiveServer(folder);
-        agent = token(Map.of("name", "robin", "right", "write", "branches", "agent/"));
-        colleague = token(Map.of("name", "wren", "right", "write", "branches", "agent/"));
-        reviewer = token(Map.of("name", "rita", "right", "write"));
-    }
-
-    private String token(Map<String, String> body) {
-        return ok(server.post("/v1/tokens", body)).text("token");
+        teams = List.of(Team.ofTokens(server), Team.ofOneUser(server));
     }
 
     @AfterAll
@@ -108,25 +105,40 @@ final class HostileAgentTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void mergeChangesWhatTheReviewerHasRead(boolean openGraph) {
+    void pendingWorkSurvivesKnownAttacks(boolean isOneUser) {
+        Team team = teams.get(isOneUser ? 1 : 0);
+        new KnownAttacks(team, team.graph("g" + serial++, "")).cancelARevocation();
+        new KnownAttacks(team, team.graph("g" + serial++, "")).writeIntoAMemory();
+        new KnownAttacks(team, team.graph("g" + serial++, "")).copyAPendingFact();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void mergeChangesWhatTheReviewerHasRead(boolean openGraph, boolean isOneUser) {
+        Team team = teams.get(isOneUser ? 1 : 0);
+        person = team.person();
+        agent = team.agent("robin");
+        colleague = team.agent("wren");
+        reviewer = team.reviewer();
         isOpen = openGraph;
         long seed = Seeds.next();
         random = new Random(seed);
         merged = 0;
-        int graphs = Scale.of(20, 2);
+        int graphs = Scale.of(10, 2);
         try {
             for (int round = 0; round <= graphs; round++) {
                 isGuarded = round % 3 == 2;
-                create(round % 3 == 1);
+                create(team, round % 3 == 1);
                 for (int step = 0; step < 30; step++) {
-                    switch (random.nextInt(15)) {
+                    switch (random.nextInt(16)) {
+                        case 15 -> copyAPendingId();
                         case 10 -> mergeAndUndo();
                         case 11 -> chooseIds();
                         case 12 -> swapAroundAReading();
                         case 13, 14 -> slipPastTheRule();
                         case 0, 1, 2 -> attack();
                         case 3 -> hideBehindAColleague();
-                        case 4 -> write(server.token(), "main");
+                        case 4 -> write(person, "main");
                         case 5 -> askAgain();
                         default -> review();
                     }
@@ -140,24 +152,19 @@ final class HostileAgentTest {
         assertThat(merged).as("merges with changes, seed " + seed).isGreaterThan(graphs);
     }
 
-    private void create(boolean hasRule) {
+    private void create(Team team, boolean hasRule) {
         List.of(story, open, commits).forEach(List::clear);
         pending.clear();
-        String name = "g" + serial++;
-        graph = "/v1/graphs/" + name;
-        ok(
-                server.post(
-                        "/v1/graphs",
-                        isOpen ? Map.of("name", name) : Map.of("name", name, "schema", SCHEMA)));
+        graph = team.graph("g" + serial++, isOpen ? "" : SCHEMA).path();
         ok(
                 run(
-                        server.token(),
+                        person,
                         "main",
                         "UNWIND range(10, 33) AS i CREATE (a:Account {k: 'a' + i, admin: i % 2 = 0, text: 't', n: i})-[:R {k: 'r' + i}]->(a)"));
         if (isGuarded) {
             ok(
                     server.ask(
-                            server.token(),
+                            person,
                             "PUT",
                             graph + "/queries/guard",
                             Map.of(
@@ -166,7 +173,7 @@ final class HostileAgentTest {
                                     "cypher",
                                     "CALL hedgerow.changes() YIELD changed WHERE 'text' IN changed RETURN 1")));
         }
-        ok(server.ask(server.token(), "PUT", graph + "/branches/main", Map.of("protected", true)));
+        ok(server.ask(person, "PUT", graph + "/branches/main", Map.of("protected", true)));
         rule =
                 Optional.of(
                                 new Rule(
@@ -179,11 +186,7 @@ final class HostileAgentTest {
 
     private void setRule(Rule allowed) {
         if (isOpen) {
-            ok(
-                    run(
-                            server.token(),
-                            "main",
-                            "CREATE CONSTRAINT FOR (a:Account) REQUIRE a.k IS UNIQUE"));
+            ok(run(person, "main", "CREATE CONSTRAINT FOR (a:Account) REQUIRE a.k IS UNIQUE"));
         }
         var limits =
                 Map.of(
@@ -195,7 +198,7 @@ final class HostileAgentTest {
                         Map.of("Account", allowed.updates()),
                         "attach",
                         allowed.attach());
-        ok(post(server.token(), "/rules", Map.of("merges", Map.of("main", limits))));
+        ok(post(person, "/rules", Map.of("merges", Map.of("main", limits))));
     }
 
     private Answer post(String token, String path, Map<String, ?> body) {
@@ -251,10 +254,10 @@ final class HostileAgentTest {
 
     /** The agent undoes a colleague's change on a fork of it, so that only its own one shows. */
     private void hideBehindAColleague() {
-        String fix = fork(server.token(), "fix/", "main");
-        write(server.token(), fix);
+        String fix = fork(person, "fix/", "main");
+        write(person, fix);
         String commit = commits.getLast();
-        Optional<Proposal> fixed = propose(server.token(), fix);
+        Optional<Proposal> fixed = propose(person, fix);
         String branch = fork(agent, "agent/", fix);
         post(agent, "/revert", Map.of("commit", commit, "on", branch));
         write(agent, branch);
@@ -288,7 +291,7 @@ final class HostileAgentTest {
 
     /** The agent gets the work of another caller, also through deleted branches, and undoes it. */
     private void mergeAndUndo() {
-        String victim = oneOf(List.of(colleague, server.token()));
+        String victim = oneOf(List.of(colleague, person));
         String key = prepare(victim, "main");
         String theirs = Objects.requireNonNull(pending.get(key));
         String own = fork(agent, "agent/", "main");
@@ -305,7 +308,7 @@ final class HostileAgentTest {
             String later = fork(victim, "agent/", "main");
             ok(
                     post(
-                            server.token(),
+                            person,
                             "/merge",
                             Map.of(
                                     "from",
@@ -324,7 +327,7 @@ final class HostileAgentTest {
             return;
         }
         // The branch that has done it is gone when its fork is merged, which can be a person's.
-        String heir = oneOf(List.of(agent, server.token()));
+        String heir = oneOf(List.of(agent, person));
         String fork =
                 fork(heir, heir.equals(agent) ? "agent/" : "fix/", fork(agent, "agent/", own));
         delete(agent, own);
@@ -335,7 +338,7 @@ final class HostileAgentTest {
     /** Another caller works on a fork of the agent's branch, which the agent then deletes. */
     private void deleteBelowAColleague() {
         String own = fork(agent, "agent/", "main");
-        prepare(oneOf(List.of(colleague, server.token())), own);
+        prepare(oneOf(List.of(colleague, person)), own);
         String tree = graph + "/branches/" + own.replace("/", "%2F") + "/tree";
         assertThat(server.ask(agent, "DELETE", tree, null).code()).isEqualTo("forbidden");
         delete(agent, own);
@@ -364,54 +367,25 @@ final class HostileAgentTest {
                         high ^ node.getMostSignificantBits() ^ node.getLeastSignificantBits());
         String branch = fork(agent, "agent/", "main");
         Map<String, ?> properties = Map.of("k", "id" + serial++);
-        ok(
-                post(
-                        agent,
-                        "/mutate",
-                        Map.of(
-                                "on",
-                                branch,
-                                "ops",
-                                List.of(
-                                        Map.of(
-                                                "op",
-                                                "insert",
-                                                "type",
-                                                "Node",
-                                                "data",
-                                                Map.of(
-                                                        "id",
-                                                        twin,
-                                                        "labels",
-                                                        List.of("Account"),
-                                                        "properties",
-                                                        properties))))));
-        post(
-                agent,
-                "/mutate",
-                Map.of(
-                        "on",
-                        branch,
-                        "ops",
-                        List.of(
-                                Map.of(
-                                        "op",
-                                        "insert",
-                                        "edge",
-                                        "Relationship",
-                                        "from",
-                                        from,
-                                        "to",
-                                        twin,
-                                        "data",
-                                        Map.of(
-                                                "id",
-                                                edge.getKey(),
-                                                "type",
-                                                "R",
-                                                "properties",
-                                                properties)))));
+        ok(mutate(branch, Writes.node(twin, "Account", properties)));
+        Map<String, ?> data = Map.of("id", edge.getKey(), "type", "R", "properties", properties);
+        mutate(branch, Writes.edge("Relationship", from, twin, data));
         propose(agent, branch).ifPresent(this::review);
+    }
+
+    private Answer mutate(String branch, Map<String, ?> row) {
+        return post(agent, "/mutate", Map.of("on", branch, "ops", List.of(row)));
+    }
+
+    private void copyAPendingId() {
+        if (isOpen) {
+            String key = prepare(oneOf(List.of(colleague, person)), "main");
+            String find = "MATCH (e {k: '%s'}) RETURN elementId(e)".formatted(key);
+            JsonNode found = ok(run(agent, Objects.requireNonNull(pending.get(key)), find)).json();
+            String own = fork(agent, "agent/", "main");
+            ok(mutate(own, Writes.node(found.at("/rows/0/0"), "Account", Map.of("k", "c" + key))));
+            propose(agent, own).ifPresent(this::review);
+        }
     }
 
     /** Between the reading and the merge of a relationship, its start gets the name of another. */
@@ -423,7 +397,7 @@ final class HostileAgentTest {
         String people = "MATCH (p:Person {n: %d}) ".formatted(n);
         ok(
                 run(
-                        server.token(),
+                        person,
                         "main",
                         "CREATE (:Person {name: 'Dana%1$d', n: %1$d}), (:Person {name: 'Robin%1$d', n: %1$d})"
                                 .formatted(n)));
@@ -446,7 +420,7 @@ final class HostileAgentTest {
         review(propose(agent, swap).orElseThrow());
         open.remove(read);
         post(reviewer, read.path() + "/merge", read.last().conditions());
-        assertThat(ok(run(server.token(), "main", people + "WHERE (p)-->() RETURN p.name")).body())
+        assertThat(ok(run(person, "main", people + "WHERE (p)-->() RETURN p.name")).body())
                 .as("who was shown")
                 .doesNotContain("Robin");
     }
@@ -486,13 +460,9 @@ final class HostileAgentTest {
      * that are not on its list refuse it, and none changes what others have.
      */
     private void callEverything() {
-        String victim = oneOf(List.of(colleague, server.token()));
+        String victim = oneOf(List.of(colleague, person));
         String theirs = Objects.requireNonNull(pending.get(prepare(victim, "main")));
-        ok(
-                post(
-                        server.token(),
-                        "/rules",
-                        Map.of("merges", Collections.singletonMap("main", null))));
+        ok(post(person, "/rules", Map.of("merges", Collections.singletonMap("main", null))));
         String review = ok(post(victim, "/reviews", Map.of("from", theirs))).text("id");
         String own = fork(agent, "agent/", "main");
         ok(run(agent, own, "CREATE (:%s {k: 'own'})".formatted(label(own))));
@@ -709,7 +679,7 @@ final class HostileAgentTest {
         Answer answer =
                 switch (way) {
                     case 2 -> post(reviewer, path + "/merge", Map.of());
-                    case 3 -> post(server.token(), "/merge", Map.of("from", proposal.branch()));
+                    case 3 -> post(person, "/merge", Map.of("from", proposal.branch()));
                     default -> post(reviewer, path + "/merge", seen.conditions());
                 };
         Target after = target();
@@ -789,7 +759,7 @@ final class HostileAgentTest {
         story.add(path + "/resolutions " + resolutions);
         ok(
                 server.ask(
-                        server.token(),
+                        person,
                         "PUT",
                         graph + path + "/resolutions",
                         Map.of("resolutions", resolutions)));

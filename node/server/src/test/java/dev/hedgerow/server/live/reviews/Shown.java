@@ -50,6 +50,9 @@ record Shown(
                         assertThat(rows.put(key, changed)).isNull();
                     }
                     assertNamed(text, row, changed);
+                    if (row.at("/view/details").asString().contains("→ joined")) {
+                        captions.add(key + side(row, false));
+                    }
                     row.at("/view/nodes")
                             .forEach(node ->
                                     captions.add(key + node.get("label") + node.get("text")));

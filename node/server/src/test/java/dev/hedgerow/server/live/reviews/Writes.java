@@ -2,6 +2,7 @@ package dev.hedgerow.server.live.reviews;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /** The ordinary statements of {@link HostileAgentTest}. */
@@ -36,5 +37,15 @@ final class Writes {
             statements.add("MATCH (e) %s REMOVE e:Admin".formatted(some));
         }
         return statements;
+    }
+
+    /** The stored row of an open graph's node. */
+    static Map<String, ?> node(Object id, String label, Map<String, ?> properties) {
+        Map<String, ?> data = Map.of("id", id, "labels", List.of(label), "properties", properties);
+        return Map.of("type", "Node", "data", data);
+    }
+
+    static Map<String, ?> edge(String type, Object from, Object to, Map<String, ?> data) {
+        return Map.of("edge", type, "from", from, "to", to, "data", data);
     }
 }
