@@ -2,8 +2,8 @@ package dev.hedgerow.kernel;
 
 /**
  * How a process divides its heap. Each pool has a limit of its own, and the limits add up to 85
- * percent. The rest is for the garbage collector, for caches of a fixed size, and for the errors of
- * estimates. Nothing else reads the size of the heap.
+ * percent. The rest is for the garbage collector, for the {@linkplain CacheBudget small caches},
+ * and for the errors of estimates. Nothing else reads the size of the heap.
  */
 public enum HeapBudget {
     /** Versions of graphs, their search indexes, and the results of merge previews. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the engines would disagree. Each method reports its steps to a {@code work} callback, which can
  * throw to cancel it.
  */
-public final class RegularExpression {
+public final class RegularExpression implements HeapSize {
     /** Characters of the longest pattern. */
     public static final int LENGTH_MAX = 8_192;
 
@@ -71,6 +71,11 @@ public final class RegularExpression {
         } catch (StackOverflowError e) {
             throw new IllegalArgumentException("it is nested too deeply", e);
         }
+    }
+
+    @Override
+    public long heapBytes() {
+        return 1_000 + 100 * size + 4L * pattern.pattern().length();
     }
 
     /** Whether the whole text matches. */

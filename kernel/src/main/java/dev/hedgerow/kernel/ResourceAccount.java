@@ -71,7 +71,14 @@ public interface ResourceAccount {
 
     /** Runs work with this account as the {@linkplain #current current} one. */
     default <T> T bind(Supplier<T> work) {
-        return ScopedValue.where(Scope.CURRENT, this).call(work::get);
+        var scope = new Scope(this);
+        try {
+            return ScopedValue.where(Scope.CURRENT, scope).call(work::get);
+        } finally {
+            if (scope.scanBytes > 0) {
+                release(scope.scanBytes);
+            }
+        }
     }
 
     /**
@@ -79,14 +86,37 @@ public interface ResourceAccount {
      * PostgreSQL's current memory context, for code that collects rows far below the handler.
      */
     static ResourceAccount current() {
-        return Scope.CURRENT.orElse(UNLIMITED);
+        return Scope.CURRENT.orElse(Scope.NONE).account;
     }
 
-    /** Hides the scoped value, which an interface cannot. */
-    final class Scope {
-        private static final ScopedValue<ResourceAccount> CURRENT = ScopedValue.newInstance();
+    /**
+     * Charges the buffers of a scan to the current account. Iterators are abandoned without notice,
+     * so the account pays for its largest scan until {@link #bind} returns.
+     *
+     * @param bytes all that the scan holds now
+     * @throws HedgerowException like {@link #reserve}
+     */
+    static void reserveForScan(long bytes) {
+        if (Scope.CURRENT.isBound()) {
+            Scope scope = Scope.CURRENT.get();
+            if (bytes > scope.scanBytes) {
+                scope.account.reserve(bytes - scope.scanBytes);
+                scope.scanBytes = bytes;
+            }
+        }
+    }
 
-        private Scope() {}
+    /** One call of {@link #bind}. It also hides the scoped value, which an interface cannot. */
+    final class Scope {
+        private static final ScopedValue<Scope> CURRENT = ScopedValue.newInstance();
+        private static final Scope NONE = new Scope(UNLIMITED);
+
+        private final ResourceAccount account;
+        private long scanBytes;
+
+        private Scope(ResourceAccount account) {
+            this.account = account;
+        }
     }
 
     /** An account with a fixed limit of bytes, and no scheduling. */

@@ -8,7 +8,7 @@ package dev.hedgerow.kernel;
  * @param problem what is wrong and what was expected, one sentence without a full stop
  * @param fix what to do, or empty when the problem says it
  */
-public record Violation(String place, String problem, String fix) {
+public record Violation(String place, String problem, String fix) implements HeapSize {
     public Violation(String place, String problem) {
         this(place, problem, "");
     }
@@ -16,5 +16,10 @@ public record Violation(String place, String problem, String fix) {
     @Override
     public String toString() {
         return place + ": " + problem + (fix.isEmpty() ? "" : " (" + fix + ")");
+    }
+
+    @Override
+    public long heapBytes() {
+        return 24 + HeapSize.of(place) + HeapSize.of(problem) + HeapSize.of(fix);
     }
 }

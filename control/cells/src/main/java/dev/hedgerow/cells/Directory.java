@@ -3,6 +3,7 @@ package dev.hedgerow.cells;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.cells.CellLink.Method;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -23,7 +24,9 @@ import java.util.function.Function;
  * UNAVAILABLE without the control cell. Thread-safe.
  */
 public final class Directory {
-    private static final int ROUTES_MAX = 100_000;
+    /** Each has an entry in two caches, and a tenth as many names are known to be free. */
+    private static final long ROUTES_MAX = CacheBudget.ROUTES.entries(500);
+
     private static final int NAME_MAX = 100;
     private static final Method<Name, Found> RESOLVE =
             new Method<>("registry.resolve", Name.class, Found.class);

@@ -7,15 +7,20 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.hedgerow.dynamodb.expression.parser.ConditionGrammar;
 import dev.hedgerow.dynamodb.expression.parser.ProjectionGrammar;
 import dev.hedgerow.dynamodb.expression.parser.UpdateGrammar;
+import dev.hedgerow.kernel.CacheBudget;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Parses expressions with a bounded cache of {@value #KEPT_MAX} texts of each kind. Invalid texts
- * are not cached.
+ * Parses expressions with a cache for each kind, which is bounded by bytes. Invalid texts are not
+ * cached.
  */
 public final class Expressions {
-    static final int KEPT_MAX = 1_000;
+    /** For each of the six caches. */
+    static final long CACHE_BYTES = CacheBudget.EXPRESSIONS.bytes() / 6;
+
+    /** The syntax tree of a list of short paths, for each character. */
+    static final long CHARACTER_BYTES = 40;
 
     private final LoadingCache<String, Condition> keyConditions =
             cache(text -> ConditionGrammar.parse(ExpressionKind.KEY_CONDITION, text));
@@ -29,7 +34,11 @@ public final class Expressions {
     private final LoadingCache<String, List<Action>> updates = cache(UpdateGrammar::parse);
 
     private static <T> LoadingCache<String, T> cache(CacheLoader<String, T> parser) {
-        return Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build(parser);
+        return Caffeine.newBuilder()
+                .maximumWeight(CACHE_BYTES)
+                .weigher((String text, T _) -> CacheBudget.weight(CHARACTER_BYTES * text.length()))
+                .executor(Runnable::run)
+                .build(parser);
     }
 
     /** The tree of a condition. The kind must be one of a condition. */

@@ -12,9 +12,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Stores the description of each table: keys, indexes and settings. It keeps decoded descriptions
@@ -28,10 +26,7 @@ public final class TableCatalog {
     /** Smaller numbers belong to indexes that were created with their table. */
     private static final long PLACES = 100;
 
-    /** The maximum number of cached schemas. */
-    private static final int KEPT_MAX = 10_000;
-
-    private final Map<String, Found> kept = new ConcurrentHashMap<>();
+    private final TablesByName<Found> kept = new TablesByName<>();
 
     /** A table, and the commit that wrote its row. */
     public record Found(TableSchema schema, CommitTimestamp stamp) {}
@@ -62,10 +57,7 @@ public final class TableCatalog {
         }
         var found = new Found(TableSchemaCodec.decode(entry.tuple()), entry.stamp());
         if (entry.stamp().compareTo(CommitTimestamp.MAX) < 0) {
-            if (kept.size() >= KEPT_MAX) {
-                kept.clear();
-            }
-            kept.put(name, found);
+            kept.put(name, found, found.schema());
         }
         return found;
     }

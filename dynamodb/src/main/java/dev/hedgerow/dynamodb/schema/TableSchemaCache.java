@@ -4,21 +4,17 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Cache of the tables that requests used. It is valid until any row of a table changes. So most
  * requests read only the row of the item. A transaction still depends on the row of the table.
  */
 public final class TableSchemaCache {
-    /** The maximum number of cached tables. */
-    private static final int KEPT_MAX = 10_000;
 
     private final TableCatalog rows;
     private final Store.LastModified change;
-    private final Map<String, CachedTable> known = new ConcurrentHashMap<>();
+    private final TablesByName<CachedTable> known = new TablesByName<>();
 
     /**
      * A cached table.
@@ -49,14 +45,7 @@ public final class TableSchemaCache {
             return Optional.of(kept.schema());
         }
         Optional<TableSchema> found = rows.find(now, name).map(TableCatalog.Found::schema);
-        found.ifPresent(table -> keep(name, new CachedTable(table, now.stamp())));
+        found.ifPresent(table -> known.put(name, new CachedTable(table, now.stamp()), table));
         return found;
-    }
-
-    private void keep(String name, CachedTable table) {
-        if (known.size() >= KEPT_MAX) {
-            known.clear();
-        }
-        known.put(name, table);
     }
 }

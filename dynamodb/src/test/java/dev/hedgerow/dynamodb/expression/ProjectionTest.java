@@ -126,10 +126,12 @@ final class ProjectionTest {
         var expressions = new Expressions();
         Condition first = expressions.condition(ExpressionKind.FILTER, "a = :v");
         assertThat(expressions.condition(ExpressionKind.FILTER, "a = :v")).isSameAs(first);
-        for (int i = 0; i < 5 * Expressions.KEPT_MAX; i++) {
-            expressions.condition(ExpressionKind.FILTER, "a" + i + " = :v");
+        String padding = " ".repeat(4_000);
+        long most = Expressions.CACHE_BYTES / (Expressions.CHARACTER_BYTES * padding.length());
+        for (int i = 0; i < 5 * (most + 1); i++) {
+            expressions.condition(ExpressionKind.FILTER, "a" + i + padding + "= :v");
         }
-        assertThat(expressions.kept()).isEqualTo(Expressions.KEPT_MAX);
+        assertThat(expressions.kept()).isBetween(1L, most + 1);
         assertThat(expressions.condition(ExpressionKind.FILTER, "a = :v")).isEqualTo(first);
     }
 }

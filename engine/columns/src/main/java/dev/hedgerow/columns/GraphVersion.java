@@ -1,6 +1,7 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.open.OpenGraph;
 import dev.hedgerow.columns.read.TablesGraph;
 import dev.hedgerow.columns.table.OpenValueMapper;
@@ -184,6 +185,12 @@ public final class GraphVersion {
     /** Approximate bytes that stay in memory, including those that other versions share. */
     public long bytes() {
         return size.bytes(tables);
+    }
+
+    /** Visits all that a cached version keeps in memory, which includes its compiled schema. */
+    void measure(Footprint.Visitor visitor) {
+        visitor.visit(schema(), Schema::heapBytes);
+        tables.measure(visitor);
     }
 
     Size size() {

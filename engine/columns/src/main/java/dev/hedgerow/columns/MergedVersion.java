@@ -12,6 +12,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.NodeType;
@@ -29,7 +30,7 @@ import java.util.function.Predicate;
  * @param base the target branch before the merge
  * @param result in a conflict without a resolution, it has the value of the target branch
  * @param preview with the changes of saved queries, and the number of these conflicts
- * @param bytes of the changed values
+ * @param bytes of the changed values, the schema and the resolutions
  */
 public record MergedVersion(
         GraphVersion base, GraphVersion result, MergePreview preview, long bytes) {
@@ -65,7 +66,7 @@ public record MergedVersion(
                 base,
                 result,
                 preview.with(change -> Schema.isSystem(change.key().type())),
-                preview.bytes());
+                preview.bytes() + preview.metadataBytes() + HeapSize.of(request.resolutions()));
     }
 
     /**

@@ -304,7 +304,7 @@ final class VersionCache {
             GraphEntries ofGraph = byGraph.computeIfAbsent(graph, GraphEntries::new);
             long before = ofGraph.ledger.bytes();
             int indexes = version.tables().builtIndexes();
-            entry = new Entry(ofGraph, version, ofGraph.ledger.add(version.tables()::measure));
+            entry = new Entry(ofGraph, version, ofGraph.ledger.add(version::measure));
             entry.indexes = indexes;
             bytes += ofGraph.ledger.bytes() - before;
             bytesSinceMeasurement += ofGraph.ledger.bytes() - before;
@@ -392,7 +392,7 @@ final class VersionCache {
         }
         for (Entry each : all) {
             long before = each.ofGraph.ledger.bytes();
-            each.charge = each.ofGraph.ledger.add(each.version.tables()::measure);
+            each.charge = each.ofGraph.ledger.add(each.version::measure);
             bytes += each.ofGraph.ledger.bytes() - before;
         }
         return endable;
@@ -522,7 +522,7 @@ final class VersionCache {
         long before = ledger.bytes();
         ChunkLedger.Charge old = entry.charge;
         entry.indexes = entry.version.tables().builtIndexes();
-        entry.charge = ledger.add(entry.version.tables()::measure);
+        entry.charge = ledger.add(entry.version::measure);
         ledger.remove(old);
         bytes += ledger.bytes() - before;
     }

@@ -291,4 +291,22 @@ class GraphVersionsTest {
         assertThat(head("early").count()).isOne();
         assertThat(versions.statistics().scanned()).isOne();
     }
+
+    @Test
+    void cachedVersionCountsItsSchema() {
+        var schema =
+                new StringBuilder(
+                        "interface I { id: I64 @key @description(\"%s\") }"
+                                .formatted("x".repeat(10_000)));
+        for (int i = 0; i < 50; i++) {
+            schema.append(" node N%d implements I {}".formatted(i));
+        }
+        graph =
+                new Graphs(store, environment)
+                        .create(
+                                new CreateGraph(
+                                        "default", "wide", schema.toString(), "wide.pg", "ann"));
+        var _ = head("main");
+        assertThat(versions.bytes()).isGreaterThan(500_000);
+    }
 }

@@ -28,6 +28,7 @@ import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +89,10 @@ public final class Cypher {
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for a syntax error
      */
     public static List<Declaration> declarations(String gq) {
-        return GqFile.declarations(gq);
+        try (var memory = new MemoryReservation()) {
+            memory.accept(planBytes(gq) / 2);
+            return GqFile.declarations(gq);
+        }
     }
 
     /**

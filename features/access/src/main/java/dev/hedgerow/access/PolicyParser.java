@@ -7,6 +7,7 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.kernel.Violation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,6 +40,12 @@ final class PolicyParser {
     private static final int RULES_MAX = 1_000;
     private static final int PATTERNS_MAX = 100;
     private static final int PROBLEMS_MAX = 20;
+
+    /** Each YAML node follows one of these characters, and has two marks with its position. */
+    private static final String INDICATORS = "[{,:-?";
+
+    private static final int NODE_BYTES = 400;
+
     private static final Pattern WORD = Pattern.compile("[\\w.-]{1,64}");
     private static final Pattern NAMES = Pattern.compile("[\\w./*-]{1,100}");
 
@@ -70,7 +77,9 @@ final class PolicyParser {
         }
         var parser = new PolicyParser(isUser, isTaken);
         List<Policy.Rule> rules = List.of();
-        try {
+        try (var memory = new MemoryReservation()) {
+            memory.accept(
+                    NODE_BYTES * text.chars().filter(c -> INDICATORS.indexOf(c) >= 0).count());
             rules =
                     new Compose(LoadSettings.builder().setMaxAliasesForCollections(0).build())
                             .composeString(text)
@@ -310,9 +319,14 @@ final class PolicyParser {
 
     private String text(Node node) {
         return expect(
-                        node instanceof ScalarNode,
-                        node,
-                        "expected a string; write one with * or { in quotes")
+                                node instanceof ScalarNode,
+                                node,
+                                "expected a string; write one with * or { in quotes")
+                        // Aliases would repeat a long string any number of times.
+                        && expect(
+                                node.getAnchor().isEmpty(),
+                                node,
+                                "anchors and aliases are not supported: repeat the value")
                 ? ((ScalarNode) node).getValue()
                 : "";
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.access;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.core.Turns;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
@@ -17,7 +18,9 @@ import java.util.function.BooleanSupplier;
  * and those for a user, take turns, so that parallel ones gain nothing.
  */
 final class Throttle {
-    private static final int KEYS_MAX = 100_000;
+    /** For each of the two caches. */
+    private static final long KEYS_MAX = CacheBudget.THROTTLE.entries(250) / 2;
+
     private static final Duration FORGOTTEN = Duration.ofHours(1);
 
     private final InstantSource clock;

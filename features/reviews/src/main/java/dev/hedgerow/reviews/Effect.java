@@ -1,9 +1,10 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Review;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.DescribedStep;
 import java.util.List;
 import java.util.Map;
 
@@ -32,7 +33,7 @@ record Effect(
         List<Violation> violations,
         Checks.Result checks,
         List<String> changedChecks,
-        List<DescribedStep> schema,
+        List<Review.SchemaChange> schema,
         List<String> brokenQueries,
         String changes) {
     public Effect {
@@ -41,6 +42,24 @@ record Effect(
         changedChecks = List.copyOf(changedChecks);
         schema = List.copyOf(schema);
         brokenQueries = List.copyOf(brokenQueries);
+    }
+
+    /** Its approximate bytes in the heap. */
+    long heapBytes() {
+        return 500
+                + HeapSize.of(
+                        List.of(
+                                counts.byType(),
+                                counts.byType().keySet(),
+                                recreated.byType(),
+                                violations,
+                                checks.failed(),
+                                checks.notRun(),
+                                changedChecks,
+                                brokenQueries))
+                + schema.stream()
+                        .mapToLong(step -> HeapSize.of(List.of(step.change(), step.effect())))
+                        .sum();
     }
 
     /** Whether not even a preview was possible. The only violation says why. */

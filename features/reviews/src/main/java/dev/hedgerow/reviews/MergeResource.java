@@ -18,7 +18,6 @@ import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphViews;
-import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Progress;
@@ -173,9 +172,7 @@ final class MergeResource {
                                 graph,
                                 preview.changes(),
                                 List.of(preview.into(), preview.from())),
-                preview.describedSteps().stream()
-                        .map(step -> ValueTexts.visible(step.text()))
-                        .toList(),
+                preview.describedSteps().stream().map(ReviewViews::text).toList(),
                 conflicts.stream().map(ConflictViews::conflict).toList(),
                 preview.inConflict(),
                 preview.violations(),

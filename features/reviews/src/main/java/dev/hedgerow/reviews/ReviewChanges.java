@@ -29,10 +29,12 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapBudget;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ReviewIndex.Row;
@@ -41,6 +43,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -63,7 +66,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReviewChanges {
     private static final long CACHE_BYTES = HeapBudget.REVIEWS.bytes();
-    private static final long PAGE_BYTES = 8 << 20;
+    private static final long PAGE_BYTES = Math.min(8 << 20, HeapBudget.buffer(8));
 
     private final Core core;
     private final ReviewResource reviews;
@@ -71,8 +74,12 @@ final class ReviewChanges {
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<Version, ReviewIndex> indexes =
             Caffeine.newBuilder()
-                    .maximumWeight(CACHE_BYTES >> 10)
-                    .weigher((Version _, ReviewIndex index) -> (int) (index.bytes() >> 10) + 1)
+                    .maximumWeight(CACHE_BYTES)
+                    .weigher((Version version, ReviewIndex index) ->
+                            CacheBudget.weight(
+                                    version.heapBytes()
+                                            + index.bytes()
+                                            + index.preview().metadataBytes()))
                     .executor(Runnable::run)
                     .build();
     private final Turns<Version> turns = new Turns<>();
@@ -86,7 +93,17 @@ final class ReviewChanges {
             Map<String, Resolution> decisions,
             Optional<MergeRequest.Part> part,
             Map<String, String> captions,
-            Optional<Key> lastRefusal) {}
+            Optional<Key> lastRefusal) {
+        long heapBytes() {
+            return HeapSize.of(
+                    Arrays.asList(
+                            decisions,
+                            decisions.keySet(),
+                            part.orElse(null),
+                            captions,
+                            captions.keySet()));
+        }
+    }
 
     /** An index with the views from which its rows are read. */
     record Opened(ReviewIndex index, GraphView target, GraphView source) {
@@ -96,7 +113,7 @@ final class ReviewChanges {
         }
 
         History.Change show(Row row) {
-            return RowViews.change(read(row), index.captions());
+            return RowViews.charged(RowViews.change(read(row), index.captions()));
         }
     }
 
@@ -283,7 +300,7 @@ final class ReviewChanges {
         for (long bytes = 0; rest.hasNext() && changes.size() < limit && bytes < PAGE_BYTES; ) {
             Row row = rest.next();
             changes.add(opened.show(row));
-            bytes += row.bytes() + bytes(changes.getLast());
+            bytes += row.bytes() + RowViews.heapBytes(changes.getLast());
             last = Optional.of(row.position());
         }
         return diff(
@@ -291,20 +308,6 @@ final class ReviewChanges {
                 opened.index().preview(),
                 changes,
                 last.filter(_ -> rest.hasNext()).map(Difference.Selection::textOf));
-    }
-
-    /** The heap of a row's presentation, which escapes can make much larger than its values. */
-    private static long bytes(History.Change change) {
-        ChangeView view = change.view();
-        return 2L * view.details().length()
-                + view.fields().stream()
-                        .flatMap(each ->
-                                Stream.of(
-                                        each.name(),
-                                        each.before().orElse(""),
-                                        each.after().orElse("")))
-                        .mapToLong(String::length)
-                        .sum();
     }
 
     private static Iterator<Row> selected(
@@ -403,7 +406,7 @@ final class ReviewChanges {
                         bytes +=
                                 2 * next.bytes()
                                         + groups.getLast().samples().stream()
-                                                .mapToLong(ReviewChanges::bytes)
+                                                .mapToLong(RowViews::heapBytes)
                                                 .sum();
                         bytes +=
                                 next.rows().stream()

@@ -16,9 +16,11 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.query.Comparison;
@@ -27,6 +29,7 @@ import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +42,6 @@ import java.util.function.Supplier;
 final class ReviewEffects {
     /** For the result of a merge in memory, which takes longer than a query if it is large. */
     public static final Duration MERGE_TIMEOUT = Duration.ofMinutes(5);
-
-    private static final int KEPT_MAX = 1_000;
 
     static final MergePreview.Page NONE =
             new MergePreview.Page(Difference.Selection.first(0), 0, Optional.empty()).visible();
@@ -63,7 +64,11 @@ final class ReviewEffects {
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<Key, Kept> kept =
-            Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
+            Caffeine.newBuilder()
+                    .maximumWeight(CacheBudget.EFFECTS.bytes())
+                    .weigher((Key _, Kept each) -> CacheBudget.weight(each.heapBytes()))
+                    .executor(Runnable::run)
+                    .build();
 
     private record Key(GraphId graph, String review) {}
 
@@ -73,6 +78,18 @@ final class ReviewEffects {
      */
     private record Kept(
             MergeRequest merge, long epoch, Map<String, String> captions, Effect effect) {
+        long heapBytes() {
+            return effect.heapBytes()
+                    + HeapSize.of(
+                            Arrays.asList(
+                                    merge.message(),
+                                    merge.resolutions(),
+                                    merge.resolutions().keySet(),
+                                    merge.part().orElse(null),
+                                    captions,
+                                    captions.keySet()));
+        }
+
         boolean hasResolutionsOf(MergeRequest other) {
             return merge.resolutions().equals(other.resolutions())
                     && merge.otherwise().equals(other.otherwise())
@@ -304,7 +321,7 @@ final class ReviewEffects {
                 preview.violations(),
                 Checks.Result.PASSED,
                 Checks.changed(preview, before, all),
-                preview.describedSteps(),
+                preview.describedSteps().stream().map(ReviewViews::schemaChange).toList(),
                 preview.schemaSteps().isEmpty()
                         ? List.of()
                         : broken(principal, before, preview.schema(), all),

@@ -13,7 +13,9 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.reviews.StoredReview.Decision;
 import dev.hedgerow.reviews.StoredReview.End;
 import dev.hedgerow.reviews.StoredReview.Return;
@@ -277,9 +279,17 @@ final class ReviewStore {
     /** The decisions about conflicts, by the id of the conflict. */
     public static Map<String, Decision> decisions(Reader reader, GraphId graph, String review) {
         var decisions = new LinkedHashMap<String, Decision>();
-        for (Reader.Entry entry : reader.stream(decisions(graph, review))) {
-            String conflict = entry.key().tuple().string(3);
-            decisions.put(conflict, DecisionCodec.decode(conflict, entry.tuple()));
+        // A decision can have a value of any size, so their number does not bound their memory.
+        try (var memory = new MemoryReservation()) {
+            for (Reader.Entry entry : reader.stream(decisions(graph, review))) {
+                String conflict = entry.key().tuple().string(3);
+                Decision decision = DecisionCodec.decode(conflict, entry.tuple());
+                memory.accept(
+                        HeapSize.of(conflict)
+                                + HeapSize.of(decision.digest())
+                                + HeapSize.of(decision.choice()));
+                decisions.put(conflict, decision);
+            }
         }
         return decisions;
     }

@@ -10,7 +10,10 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.StoredReview.End;
+import dev.hedgerow.schema.DescribedStep;
 import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Map;
@@ -92,19 +95,28 @@ final class ReviewViews {
                 effect.checksNotRun(),
                 effect.changedChecks(),
                 objection,
-                effect.schema().stream()
-                        .map(step ->
-                                new Review.SchemaChange(
-                                        ResponseFormats.word(step.step().kind()),
-                                        ValueTexts.visible(step.text()),
-                                        ValueTexts.visible(step.step().effect())))
-                        .toList(),
+                effect.schema(),
                 effect.brokenQueries(),
                 others.stream().limit(BRANCHES_MAX).toList(),
                 others.size(),
                 effect.isRefused()
                         ? Optional.empty()
                         : ForeignCommits.obstacle(graph, merge, true));
+    }
+
+    /** A step as text, which does not keep its schemas in memory. Charges the current account. */
+    static Review.SchemaChange schemaChange(DescribedStep step) {
+        return new Review.SchemaChange(
+                ResponseFormats.word(step.step().kind()),
+                text(step),
+                ValueTexts.visible(step.step().effect()));
+    }
+
+    /** The escaped text of a step. Charges the current account. */
+    static String text(DescribedStep step) {
+        String text = ValueTexts.visible(step.text());
+        ResourceAccount.current().reserve(HeapSize.of(text));
+        return text;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.DescribedStep;
 import dev.hedgerow.schema.Schema;
@@ -76,6 +77,13 @@ public record MergePreview(
     /** The approximate heap size of the listed changes. */
     public long bytes() {
         return changes.stream().mapToLong(Change::heapBytes).sum();
+    }
+
+    /** The approximate heap size of the schema, its steps and the violations. */
+    public long metadataBytes() {
+        return schema.heapBytes()
+                + HeapSize.of(violations)
+                + describedSteps.stream().mapToLong(step -> 100 + HeapSize.of(step.text())).sum();
     }
 
     /** Receives all changes of a preview, in any order. */

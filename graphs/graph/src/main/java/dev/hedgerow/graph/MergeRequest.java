@@ -2,6 +2,7 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.write.CommitRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.store.Transaction;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -99,9 +100,14 @@ public record MergeRequest(
      * @param without rows that the target keeps as they are. Their changes still count as merged,
      *     so they should be new rows that the branch deletes with a later commit.
      */
-    public record Part(CommitTimestamp upTo, Set<EntityKey> without) {
+    public record Part(CommitTimestamp upTo, Set<EntityKey> without) implements HeapSize {
         public Part {
             without = Collections.unmodifiableSet(new LinkedHashSet<>(without));
+        }
+
+        @Override
+        public long heapBytes() {
+            return without.stream().mapToLong(key -> 150 + HeapSize.of(key.toString())).sum();
         }
 
         public static Part upTo(CommitTimestamp commit) {
@@ -258,7 +264,12 @@ public record MergeRequest(
         record Base() implements Choice {}
 
         /** Sets the property to this unparsed value. A conflict of whole rows cannot use it. */
-        record Value(@Nullable Object raw) implements Choice {}
+        record Value(@Nullable Object raw) implements Choice, HeapSize {
+            @Override
+            public long heapBytes() {
+                return 16 + HeapSize.of(raw);
+            }
+        }
 
         /**
          * A choice for the three values that a conflict had. If the values have changed since, the
@@ -266,7 +277,12 @@ public record MergeRequest(
          *
          * @param digest {@link MergeConflict#digest}
          */
-        record Decision(String digest, Choice choice) implements Resolution {}
+        record Decision(String digest, Choice choice) implements Resolution, HeapSize {
+            @Override
+            public long heapBytes() {
+                return HeapSize.of(digest) + HeapSize.of(choice);
+            }
+        }
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,51 @@ final class LargeRowsTest {
             var type = view.schema().node("Doc").orElseThrow();
 
             assertThatItExceedsItsMemory(() -> view.find(type, Map.of(), Optional.empty(), 50));
+        }
+    }
+
+    /**
+     * A line of branches. Each rewrites row 0 with a long word, and adds a long and a short row.
+     */
+    private ViewAddress deepBranch(int depth, int length) {
+        String tip = "main";
+        for (int level = 1; level <= depth; level++) {
+            graph.createBranch(CreateBranch.of("b" + level, "ann").from(new ViewAddress.Head(tip)));
+            tip = "b" + level;
+            var rows = new ArrayList<Row>();
+            for (int k : List.of(0, 100 + level, 200 + level)) {
+                rows.add(row(k, "words", List.of(tip, "x".repeat(k < 200 ? length : 1))));
+            }
+            var _ = graph.write(WriteRequest.of(tip, rows, "ann")).orThrow();
+        }
+        return new ViewAddress.Head(tip);
+    }
+
+    @Test
+    void scanOfADeepBranchHoldsFewOfItsLargeRows() {
+        try (GraphView view = graph.view(deepBranch(24, 200_000))) {
+            Map<String, String> rows =
+                    ResourceAccount.upTo(1 << 20).bind(() -> TestGraph.state(view));
+            assertThat(rows.keySet()).hasSize(ROWS + 2 * 24);
+            assertThat(rows.get("Doc[0]")).contains("[b24, x");
+            for (int level = 1; level <= 24; level++) {
+                assertThat(rows.get("Doc[" + (100 + level) + "]"))
+                        .contains("[b" + level + ", x")
+                        .hasSizeGreaterThan(200_000);
+                assertThat(rows.get("Doc[" + (200 + level) + "]")).contains("[b" + level + ", x]");
+            }
+        }
+    }
+
+    @Test
+    void scanOfABranchCountsItsBuffersUntilTheRequestEnds() {
+        try (GraphView view = graph.view(deepBranch(8, 200_000))) {
+            assertThatItExceedsItsMemory(() -> TestGraph.state(view));
+            ResourceAccount account = ResourceAccount.upTo(4 << 20);
+            for (int request = 0; request < 3; request++) {
+                assertThat(account.bind(() -> TestGraph.state(view).equals(TestGraph.state(view))))
+                        .isTrue();
+            }
         }
     }
 }

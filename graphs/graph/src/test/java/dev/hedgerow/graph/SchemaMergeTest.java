@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schemas;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -335,5 +338,44 @@ class SchemaMergeTest {
         long reads = test.store.accessesOf(() -> merge(staging, target));
         assertThat(test.state(target)).isEqualTo(test.state(staging));
         return reads;
+    }
+
+    /** Optional properties with 10,000 characters of description each. */
+    private static String described(String prefix, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i ->
+                        " %s%d: I64? @description(\"%s\")\n"
+                                .formatted(prefix, i, "x".repeat(10_000)))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void schemasThatAreTooLargeTogetherAreNotMerged() {
+        fork(MAIN, "a");
+        test.migrate("a", person("mail: String" + described("a", 51)));
+        test.migrate(MAIN, person("mail: String" + described("b", 51)));
+        assertThatThrownBy(() -> merge("a", MAIN))
+                .hasMessageContaining("the expanded schema must have at most 1,000,000 bytes");
+    }
+
+    @Test
+    void previewCountsEachStepThatRepeatsADeclaration() {
+        String property = "mail: String" + described("n", 1);
+        test.migrate(MAIN, person(property));
+        fork(MAIN, "a");
+        test.migrate(
+                "a",
+                person(
+                        property
+                                + IntStream.range(0, 100)
+                                        .mapToObj("@range(n0, 0..%d)\n"::formatted)
+                                        .collect(Collectors.joining())));
+        assertThatThrownBy(() ->
+                        ResourceAccount.upTo(4 << 20)
+                                .bind(() ->
+                                        test.graph.previewMerge(
+                                                MergeRequest.of("a", MAIN, "ann"),
+                                                MergePreview.Page.FIRST)))
+                .hasMessageContaining("more than 4 MiB of memory");
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.Parquet;
 import dev.hedgerow.files.RawVector;
@@ -103,6 +104,12 @@ public record InputFile(
                         false);
 
         public Dialect {
+            if (columns.size() > Csv.MAX_COLUMNS) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "A file must have at most %,d column names, got %,d"
+                                .formatted(Csv.MAX_COLUMNS, columns.size()));
+            }
             columns = List.copyOf(columns);
             header = columns.isEmpty() ? header : Optional.of(false);
         }

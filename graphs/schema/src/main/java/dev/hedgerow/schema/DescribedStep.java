@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.language.Printer;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,13 @@ import java.util.stream.Stream;
  * @param text the step, and the declaration that it concerns before and after all steps
  */
 public record DescribedStep(SchemaStep step, String text) {
-    /** The steps of {@link Schemas#compare}. */
+    /** A character can take two bytes, and a response copies it. */
+    private static final int CHARACTER_BYTES = 4;
+
+    /**
+     * The steps of {@link Schemas#compare}. Many steps can repeat one long declaration, so their
+     * texts are charged to the current account.
+     */
     public static List<DescribedStep> between(Schema before, Schema after) {
         List<SchemaStep> steps = Schemas.compare(before, after);
         // A type with a new key has another number in each schema.
@@ -30,7 +37,12 @@ public record DescribedStep(SchemaStep step, String text) {
                 .map(step -> {
                     Function<Schema, Optional<String>> declaration =
                             schema -> part(step).flatMap(part -> part.print(schema, twins));
-                    return of(step, declaration.apply(before), declaration.apply(after));
+                    DescribedStep described =
+                            of(step, declaration.apply(before), declaration.apply(after));
+                    ResourceAccount.current().checkpoint();
+                    ResourceAccount.current()
+                            .reserve((long) CHARACTER_BYTES * described.text().length());
+                    return described;
                 })
                 .toList();
     }

@@ -1,9 +1,11 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.language.PartNumbers;
+import dev.hedgerow.schema.language.SchemaSize;
 import dev.hedgerow.schema.language.SystemTypes;
 import dev.hedgerow.search.IndexOptions;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  * <p>Every schema also has the types of the system. They are found by name and number, but are not
  * listed, so that queries, exports and counts leave them out.
  */
-public final class Schema {
+public final class Schema implements HeapSize {
     /** The name of the node type for the queries that belong to a graph. */
     public static final String QUERIES = "_Query";
 
@@ -46,6 +48,9 @@ public final class Schema {
     private final List<LabelRule> labelRules;
     private final Map<Boolean, Set<String>> indexed;
     private final Map<Boolean, List<LabelRule>> labelConstraints;
+
+    /** 0 until it is first needed. */
+    private volatile long heapBytes;
 
     /**
      * Vectors that the node computes from a text property: an optional vector with {@code @embed},
@@ -190,6 +195,15 @@ public final class Schema {
                             type.declaration().withId(id)));
         }
         return List.copyOf(named);
+    }
+
+    /** Includes the codecs and checks that are derived from the types. */
+    @Override
+    public long heapBytes() {
+        if (heapBytes == 0) {
+            heapBytes = SchemaSize.heapBytes(this);
+        }
+        return heapBytes;
     }
 
     public int version() {

@@ -2,6 +2,7 @@ package dev.hedgerow.schema;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.index.SearchDeclarations;
 import dev.hedgerow.schema.language.PartNumbers;
@@ -84,10 +85,12 @@ public final class Schemas {
      *
      * @param file the file name in error positions
      * @throws HedgerowException SCHEMA_INVALID with a violation for every error, at {@code
-     *     file:line:column}
+     *     file:line:column}; LIMIT_EXCEEDED or OVERLOADED if the current account lacks the memory
      */
     public static Schema parse(String file, String text) {
-        return storable(file, SchemaCompiler.compile(file, text));
+        try (var memory = new MemoryReservation()) {
+            return storable(file, SchemaCompiler.compile(file, text, memory));
+        }
     }
 
     private static Schema storable(String file, Schema schema) {

@@ -63,6 +63,7 @@ class HostileTenantTest {
                     "imports of this tenant",
                     "open transactions of this tenant",
                     "old version",
+                    "expanded schema",
                     "of memory that the tenant",
                     "disk");
 
@@ -133,6 +134,7 @@ class HostileTenantTest {
                                         .get("token")
                                         .asString())
                         .toList();
+        ok(post(hostile, "/v1/graphs", Map.of("name", "typed", "schema", "typed")));
         List.of("versions", "merged")
                 .forEach(name -> ok(post(hostile, "/v1/graphs/g/branches", Map.of("name", name))));
         ok(query(hostile, "merged", "UNWIND range(1, 20000) AS i CREATE (:M {i: i})"));
@@ -143,6 +145,7 @@ class HostileTenantTest {
         occupyWorkers(hostile, 4 * nodes.size());
         takeAndKeep(each -> tokens.get(each % TOKENS));
         keepBusy(each -> tokens.get(each % TOKENS));
+        planSchemas(each -> tokens.get(each % TOKENS));
         for (int round = 0; round < QUIET_ROUNDS || !met.containsAll(LIMITS); round++) {
             assertThat(round)
                     .as("rounds until all pools are full; so far %s", met)
@@ -322,6 +325,22 @@ class HostileTenantTest {
                                         token.apply(each),
                                         "merged",
                                         "CALL gds.graph.project('p%d', '*', '*')".formatted(each))
+                                .isObject());
+    }
+
+    /**
+     * Plans schemas that expand a thousandfold: some to just below the limit, and some far beyond.
+     */
+    private void planSchemas(Function<Integer, String> token) {
+        List<String> schemas =
+                List.of(RepetitiveInputsTest.pairs(10, 10), RepetitiveInputsTest.pairs(490, 100));
+        repeat(
+                2,
+                each ->
+                        post(
+                                        token.apply(each),
+                                        "/v1/graphs/typed/schema/plan",
+                                        Map.of("schema", schemas.get(each % 2)))
                                 .isObject());
     }
 

@@ -99,12 +99,10 @@ public final class CypherParser {
         var names = new LinkedHashSet<String>();
         int before = Token.EOF;
         for (Token token : tokens(text, budget).getTokens()) {
-            if (token.getChannel() == Token.DEFAULT_CHANNEL) {
-                if (before == Cypher25Lexer.DOLLAR && token.getType() != Token.EOF) {
-                    names.add(ExpressionBuilder.unquoted(token.getText()));
-                }
-                before = token.getType();
+            if (before == Cypher25Lexer.DOLLAR && token.getType() != Token.EOF) {
+                names.add(ExpressionBuilder.unquoted(token.getText()));
             }
+            before = token.getType();
         }
         return List.copyOf(names);
     }
@@ -219,6 +217,16 @@ public final class CypherParser {
                             super.consume(input);
                         }
                     });
+        }
+
+        /** Drops spaces and comments, which the limit does not count. */
+        @Override
+        public Token nextToken() {
+            Token token = super.nextToken();
+            while (token.getChannel() != Token.DEFAULT_CHANNEL) {
+                token = super.nextToken();
+            }
+            return token;
         }
 
         @Override

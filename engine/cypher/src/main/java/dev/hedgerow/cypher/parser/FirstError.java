@@ -110,14 +110,8 @@ final class FirstError extends BaseErrorListener {
         return " Does it have a RETURN?";
     }
 
-    /** The token before, without spaces and comments. */
     private static @Nullable Token before(Token token, TokenStream tokens) {
-        for (int i = token.getTokenIndex() - 1; i >= 0; i--) {
-            if (tokens.get(i).getChannel() == Token.DEFAULT_CHANNEL) {
-                return tokens.get(i);
-            }
-        }
-        return null;
+        return token.getTokenIndex() > 0 ? tokens.get(token.getTokenIndex() - 1) : null;
     }
 
     /** The last bracket before the token that is not closed; empty if there is none. */

@@ -19,6 +19,7 @@ import dev.hedgerow.cypher.operator.Sort;
 import dev.hedgerow.cypher.optimizer.Demand;
 import dev.hedgerow.cypher.semantic.Aggregates;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -104,17 +105,16 @@ final class ProjectionPlanner {
             Scope scope,
             Scope source,
             List<SlotAssignment> assignments) {
-        Scope columns = Scope.EMPTY;
+        var columns = new LinkedHashMap<String, Slot>();
         if (projection.all()) {
-            for (var each : new TreeMap<>(scope.visible()).entrySet()) {
-                columns = columns.with(each.getKey(), each.getValue());
-            }
+            columns.putAll(new TreeMap<>(scope.visible()));
         }
         for (int i = 0; i < rewritten.size(); i++) {
             Item item = projection.items().get(i);
-            columns = columns.with(item.name(), slot(rewritten.get(i), source, assignments));
+            columns.put(item.name(), slot(rewritten.get(i), source, assignments));
         }
-        return columns;
+        context.budget().step(columns.size());
+        return Scope.of(columns);
     }
 
     /** The slot of a variable, or a new one that an assignment sets. */

@@ -61,6 +61,11 @@ final class Scope {
         return imports.containsKey(name);
     }
 
+    /** A scope of only these variables, in the order of the map. */
+    static Scope of(Map<String, Slot> slots) {
+        return new Scope(new LinkedHashMap<>(slots), Map.of(), Set.of());
+    }
+
     Scope with(String name, Slot slot) {
         var copy = new LinkedHashMap<>(slots);
         copy.put(name, slot);

@@ -3,6 +3,8 @@ package dev.hedgerow.core.access;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.core.Digests;
+import dev.hedgerow.kernel.CacheBudget;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
@@ -20,20 +22,24 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Policies {
     private static final Subspace SERVICE = new Subspace(20, "service");
-    private static final int GRANTS_MAX = 200_000;
-    private static final int POLICY_BYTES_MAX = 32 << 20;
+
+    /** For each of the two caches. */
+    private static final long CACHE_BYTES = CacheBudget.POLICIES.bytes() / 2;
 
     private final Cache<String, Parsed> parsed =
             Caffeine.newBuilder()
-                    .maximumWeight(POLICY_BYTES_MAX)
+                    .maximumWeight(CACHE_BYTES)
                     .<String, Parsed>weigher((_, each) -> each.bytes())
                     .executor(Runnable::run)
                     .build();
     private final Cache<Holder, List<Grant>> grants =
             Caffeine.newBuilder()
-                    .maximumWeight(GRANTS_MAX)
-                    .<Holder, List<Grant>>weigher(
-                            (holder, all) -> 1 + holder.groups().size() + all.size())
+                    .maximumWeight(CACHE_BYTES)
+                    .<Holder, List<Grant>>weigher((holder, all) ->
+                            CacheBudget.weight(
+                                    200
+                                            + HeapSize.of(holder.groups())
+                                            + all.stream().mapToLong(Policies::heapBytes).sum()))
                     .executor(Runnable::run)
                     .build();
 
@@ -74,10 +80,20 @@ public final class Policies {
     }
 
     private static Parsed parse(Tuple row) {
-        return new Parsed(
-                row.string(0),
-                JsonMapper.shared().readValue(row.string(1), Policy.class),
-                row.string(1).length());
+        Policy policy = JsonMapper.shared().readValue(row.string(1), Policy.class);
+        long bytes =
+                HeapSize.of(policy.groups())
+                        + policy.rules().stream()
+                                .mapToLong(
+                                        rule -> HeapSize.of(rule.group()) + heapBytes(rule.grant()))
+                                .sum();
+        return new Parsed(row.string(0), policy, CacheBudget.weight(bytes));
+    }
+
+    private static long heapBytes(Grant grant) {
+        return 100
+                + HeapSize.of(
+                        List.of(grant.rule(), grant.graphs(), grant.branches(), grant.queries()));
     }
 
     private static Optional<String> digest(Function<Key, Optional<Tuple>> read, String tenant) {

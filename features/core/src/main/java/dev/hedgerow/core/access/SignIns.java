@@ -10,6 +10,7 @@ import dev.hedgerow.cells.CellLink.Method;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Turns;
 import dev.hedgerow.cypher.SchemaRule;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.security.MessageDigest;
@@ -42,7 +43,7 @@ public final class SignIns {
     /** The scopes of agents: to read, and also to write below {@code agent/USER/}. */
     public static final List<String> SCOPES = List.of("graphs:read", "graphs:propose");
 
-    private static final int LOGONS_MAX = 10_000;
+    private static final long LOGONS_MAX = CacheBudget.LOGONS.entries(400);
 
     /** Wrong passwords must not take all connections to the control cell. */
     private static final int CHECKS_MAX = 8;

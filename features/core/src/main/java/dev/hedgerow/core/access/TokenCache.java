@@ -6,10 +6,12 @@ import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.CellLink.Method;
 import dev.hedgerow.cells.FanOut;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -37,7 +39,7 @@ final class TokenCache {
 
     private static final Subspace SERVICE = new Subspace(20, "service");
     private static final KeyRange LOG = KeyRange.below(SERVICE, Tuple.of("revoked"));
-    private static final int ROWS_MAX = 100_000;
+
     private static final int PAGE = 10_000;
 
     /** Callers with invented tokens must not take all connections to the control cell. */
@@ -54,7 +56,12 @@ final class TokenCache {
     private final Duration grace;
     private final Environment environment;
     private final Cache<Key, Tuple> rows =
-            Caffeine.newBuilder().maximumSize(ROWS_MAX).executor(Runnable::run).build();
+            Caffeine.newBuilder()
+                    .maximumWeight(CacheBudget.TOKENS.bytes())
+                    .weigher((Key key, Tuple row) ->
+                            CacheBudget.weight(key.bytes().length + heapBytes(row)))
+                    .executor(Runnable::run)
+                    .build();
     private final Semaphore misses = new Semaphore(MISSES_MAX);
     private final ReentrantLock lock = new ReentrantLock();
     private volatile CommitTimestamp position = CommitTimestamp.ZERO;
@@ -88,6 +95,16 @@ final class TokenCache {
                         return request;
                     });
         }
+    }
+
+    private static long heapBytes(Tuple row) {
+        return 40
+                + row.elements().stream()
+                        .mapToLong(each ->
+                                each instanceof Tuple nested
+                                        ? heapBytes(nested)
+                                        : HeapSize.of(each))
+                        .sum();
     }
 
     /** Rows and positions of a former store of the control cell mean nothing in its successor. */

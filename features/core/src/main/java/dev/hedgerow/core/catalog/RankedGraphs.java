@@ -6,6 +6,7 @@ import dev.hedgerow.core.catalog.GraphResource.Order;
 import dev.hedgerow.core.catalog.GraphResource.Summary;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.GraphId;
@@ -23,7 +24,7 @@ import java.util.function.Function;
  */
 final class RankedGraphs {
     private static final int PAGE = 1_000;
-    private static final int TENANTS_MAX = 100;
+    private static final int RANK_BYTES = 200;
     private static final Duration KEPT_MIN = Duration.ofSeconds(2);
 
     /** At most one twentieth of the time is spent on a ranking. */
@@ -35,9 +36,23 @@ final class RankedGraphs {
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<String, Kept> kept =
-            Caffeine.newBuilder().maximumSize(TENANTS_MAX).executor(Runnable::run).build();
+            Caffeine.newBuilder()
+                    .maximumWeight(CacheBudget.RANKINGS.bytes())
+                    .weigher((String _, Kept each) -> each.weight())
+                    .executor(Runnable::run)
+                    .build();
 
-    private record Kept(List<Rank> ranks, Deadline until) {}
+    private record Kept(List<Rank> ranks, Deadline until) {
+        /**
+         * A ranking above the budget is kept alone, because each page would read all graphs again.
+         */
+        int weight() {
+            return (int)
+                    Math.min(
+                            CacheBudget.RANKINGS.bytes(),
+                            CacheBudget.weight(RANK_BYTES * (1L + ranks.size())));
+        }
+    }
 
     /**
      * The values of one graph.

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * release nor a source, and that is cached, so their queries read nothing. Thread-safe.
  */
 public final class Staleness {
-    private static final int GRAPHS_MAX = 50_000;
+    private static final long GRAPHS_MAX = CacheBudget.FRESHNESS.entries(250);
 
     private record Head(GraphId graph, String branch) {}
 

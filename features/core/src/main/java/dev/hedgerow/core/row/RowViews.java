@@ -22,7 +22,9 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
@@ -121,12 +123,18 @@ public final class RowViews {
                 Optional.empty());
     }
 
-    /** The changes. The ends of relationships have captions if they are among them. */
+    /**
+     * The changes, without charging them: a write that has committed must not fail. The ends of
+     * relationships have captions if they are among them.
+     */
     public static List<History.Change> changes(List<Change> changes) {
-        return changes(changes, new Captions(Map.of()), List.of());
+        return ResourceAccount.UNLIMITED.bind(
+                () -> changes(changes, new Captions(Map.of()), List.of()));
     }
 
     /**
+     * Renders changes at the expense of the current account.
+     *
      * @param views have the other ends
      */
     static List<History.Change> changes(
@@ -135,7 +143,31 @@ public final class RowViews {
                 changes.stream().filter(RowViews::isShown).map(ChangedRow::of).toList();
         rows.forEach(captions::add);
         var _ = captions.complete(views);
-        return rows.stream().map(row -> change(row, captions)).toList();
+        return rows.stream().map(row -> charged(change(row, captions))).toList();
+    }
+
+    /** Charges a rendered row, which the response will hold, to the current account. */
+    public static History.Change charged(History.Change change) {
+        ResourceAccount account = ResourceAccount.current();
+        account.reserve(heapBytes(change));
+        account.checkpoint();
+        return change;
+    }
+
+    /** The heap of a row's presentation, which escapes can make much larger than its values. */
+    public static long heapBytes(History.Change change) {
+        ChangeView view = change.view();
+        long bytes = 2 * HeapSize.of(view.details()) + HeapSize.of(view.subject());
+        for (ChangeView.Field field : view.fields()) {
+            bytes +=
+                    HeapSize.of(field.name())
+                            + HeapSize.of(field.before().orElse(null))
+                            + HeapSize.of(field.after().orElse(null));
+            for (ChangeView.Span span : field.words().orElse(List.of())) {
+                bytes += HeapSize.of(span.text());
+            }
+        }
+        return bytes;
     }
 
     /** Retired ids are the bookkeeping of an open graph. */
@@ -178,7 +210,7 @@ public final class RowViews {
                 ResponseFormats.time(change.commit().time()),
                 change.commit().actor(),
                 change.commit().message(),
-                changes(List.of(change.change())),
+                changes(List.of(change.change()), new Captions(Map.of()), List.of()),
                 change.merged().stream().map(RowViews::nodeChange).toList(),
                 change.mergedTruncated());
     }

@@ -5,6 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.schema.OpenRow;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +18,7 @@ import java.util.function.BiPredicate;
  * {@link Incarnations}. The relationships of a node belong to its conflict.
  */
 final class Collisions {
-    private static final int NODES_MAX = 10_000;
+    private static final int CACHE_BYTES = 2 << 20;
 
     private final MergeSides sides;
     private final boolean isOfBranches;
@@ -24,7 +26,12 @@ final class Collisions {
 
     /** Whether nodes accept changes. Finding out can read all relationships of a hub. */
     private final Cache<NodeRef, Boolean> nodes =
-            Caffeine.newBuilder().maximumSize(NODES_MAX).executor(Runnable::run).build();
+            Caffeine.newBuilder()
+                    .maximumWeight(CACHE_BYTES)
+                    .weigher((NodeRef node, Boolean _) ->
+                            CacheBudget.weight(100 + Sizes.of(node.key())))
+                    .executor(Runnable::run)
+                    .build();
 
     /**
      * @param takesTheirs settles a collision with its problem, or records it as a conflict

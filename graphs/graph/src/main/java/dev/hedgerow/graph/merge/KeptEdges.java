@@ -7,6 +7,8 @@ import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
+import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.kernel.CacheBudget;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,14 +21,19 @@ import java.util.function.BiConsumer;
  */
 final class KeptEdges {
     private static final int COUNTED_MAX = 100;
-    private static final int ENDS_MAX = 10_000;
+    private static final int CACHE_BYTES = 2 << 20;
 
     private final MergeSides sides;
     private final ThreeWayMerge threeWayMerge;
 
     /** Whether nodes exist after the merge. Finding out can read all edges of a hub. */
     private final Cache<NodeRef, Boolean> ends =
-            Caffeine.newBuilder().maximumSize(ENDS_MAX).executor(Runnable::run).build();
+            Caffeine.newBuilder()
+                    .maximumWeight(CACHE_BYTES)
+                    .weigher((NodeRef node, Boolean _) ->
+                            CacheBudget.weight(100 + Sizes.of(node.key())))
+                    .executor(Runnable::run)
+                    .build();
 
     KeptEdges(MergeSides sides, ThreeWayMerge threeWayMerge) {
         this.sides = sides;

@@ -19,7 +19,6 @@ import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.RowMemory;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
@@ -30,6 +29,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapBudget;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.LinkedHashSet;
@@ -134,7 +134,7 @@ public final class Merger {
     /** See {@code Graph.changedBySource}. */
     public Set<EntityKey> changedBySource(MergeRequest request) {
         try (var inputs = new BranchMergeInputs(graphContext, request);
-                var memory = new RowMemory()) {
+                var memory = new MemoryReservation()) {
             return changedKeys(inputs.source()::eachChanged, memory).stream()
                     .filter(inputs.states()::differsInTheirs)
                     .map(inputs.rows()::key)
@@ -161,7 +161,7 @@ public final class Merger {
             Optional<CommitTimestamp> at) {
         var attempt = new Attempt(tx, request, listing, Target.past(tx, graphContext, request, at));
         try (var changes = new PreviewedChanges(graphContext, attempt.sides, listing);
-                var memory = new RowMemory()) {
+                var memory = new MemoryReservation()) {
             if (changes.readsWholeTypes()) {
                 throw new TooLarge();
             }
@@ -207,7 +207,7 @@ public final class Merger {
     }
 
     private MergeCommit.Result merge(Transaction tx, MergeRequest request) {
-        try (var memory = new RowMemory()) {
+        try (var memory = new MemoryReservation()) {
             return merge(tx, request, memory);
         }
     }

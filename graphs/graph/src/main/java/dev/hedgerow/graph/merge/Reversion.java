@@ -14,13 +14,13 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.RowMemory;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSetCommit;
 import dev.hedgerow.graph.write.ChangeSetReader;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,7 +181,7 @@ public final class Reversion {
                             earlier.rows(),
                             schemas,
                             Optional.empty());
-            try (var memory = new RowMemory()) {
+            try (var memory = new MemoryReservation()) {
                 new MergePlan(
                                 sides,
                                 changeSet,

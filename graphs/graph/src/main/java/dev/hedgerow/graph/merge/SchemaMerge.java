@@ -223,8 +223,9 @@ final class SchemaMerge {
     }
 
     private Schema checked(ThreeWaySchema merge, Schema merged) {
-        checkStored(merged);
+        // This comes first, because it limits the size and charges the caller.
         checkDeclarations(merged);
+        checkStored(merged);
         merge.checkInputs(history, merged);
         return merged;
     }
@@ -323,6 +324,9 @@ final class SchemaMerge {
                     Schemas.evolve(merged, Schemas.parse("merged schema", Schemas.print(merged)))
                             .steps();
         } catch (HedgerowException e) {
+            if (e.failure() != Failure.SCHEMA_INVALID) {
+                throw e;
+            }
             throw new BothChanged(
                     "have parts that do not fit together",
                     (e.violations().isEmpty()

@@ -19,17 +19,20 @@ import org.jspecify.annotations.Nullable;
  * are not part of it: they are copied at the end. Thread-safe.
  */
 public final class PendingChange {
-    public static final PendingChange NONE = new PendingChange(Map.of(), Map.of(), List.of());
+    public static final PendingChange NONE = new PendingChange(Map.of(), Map.of(), List.of(), 0);
 
     private final Map<Integer, TypeChange> types;
     private final Map<DegreeLimit, SchemaStep> limits;
     private final List<DegreeLimit> ordered;
     private final List<SchemaStep.ChangeKey> keys;
+    private final long heapBytes;
 
     private PendingChange(
             Map<Integer, TypeChange> types,
             Map<DegreeLimit, SchemaStep> limits,
-            List<SchemaStep.ChangeKey> keys) {
+            List<SchemaStep.ChangeKey> keys,
+            long heapBytes) {
+        this.heapBytes = heapBytes;
         this.types = types;
         this.limits = limits;
         this.ordered = List.copyOf(limits.keySet());
@@ -82,7 +85,8 @@ public final class PendingChange {
                 types.put(type.number(), change);
             }
         }
-        return new PendingChange(types, DegreeLimit.tightened(steps, target), keys);
+        return new PendingChange(
+                types, DegreeLimit.tightened(steps, target), keys, target.heapBytes());
     }
 
     /** What is demanded of the rows of a type; null for nothing. */
@@ -105,5 +109,10 @@ public final class PendingChange {
 
     List<SchemaStep.ChangeKey> keys() {
         return keys;
+    }
+
+    /** The approximate heap size of the pending version. */
+    public long heapBytes() {
+        return heapBytes;
     }
 }

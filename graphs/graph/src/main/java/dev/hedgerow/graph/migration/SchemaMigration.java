@@ -20,6 +20,7 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
@@ -86,7 +87,10 @@ public final class SchemaMigration {
 
     /** See {@code Graph.planSchema}. */
     public SchemaMigrationResult.Preview assess(String branch, Schema requested, long rowsMax) {
-        try (var open = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
+        try (var open = BranchSnapshot.open(context, new ViewAddress.Head(branch));
+                var memory = new MemoryReservation()) {
+            // The requested schema, its renumbered copy, and the steps.
+            memory.accept(3 * requested.heapBytes());
             int version = open.branch().schemaVersion();
             Schemas.Plan plan = plan(open, requested);
             int result =

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -16,16 +17,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * Merges the sorted entries of a branch and its ancestors. Most entries come from main, so keys are
  * compared in its key space, and only the cursors of the layers above it are in a heap.
+ *
+ * <p>The layers between the branch and main share {@value #SHARED_BYTES} bytes of buffers. If one
+ * value exceeds its layer's share, the cursor keeps only the key, and reads the value again if no
+ * higher layer hides it. The buffers above main are charged to the current account.
  */
 final class OverlayScan implements Iterator<Entry> {
     /** So many layers read full pages. More of them share the memory of these. */
     private static final int FULL_PAGES = 32;
+
+    private static final int SHARED_BYTES = 4 << 20;
+    private static final int ENTRY_BYTES = 100;
+
+    /** Smaller scans do not call their account. */
+    private static final int UNCHARGED_BYTES = 256 << 10;
 
     private final PriorityQueue<Cursor> above =
             new PriorityQueue<>(
                     Comparator.comparing(Cursor::key).thenComparingInt(each -> each.level));
     private final Cursor bottom;
     private @Nullable Entry next;
+    private long bufferedBytes;
 
     /**
      * @param layers topmost first
@@ -38,6 +50,8 @@ final class OverlayScan implements Iterator<Entry> {
             var cursor = new Cursor(layer.reader(), range.apply(layer.space()), shared);
             cursor.rebase = main;
             cursor.level = level;
+            // A transaction can write to the top layer, so a second read there could differ.
+            cursor.bytesMax = level == 0 ? Long.MAX_VALUE : SHARED_BYTES / (layers.size() - 2);
             advance(cursor);
         }
         bottom = new Cursor(layers.getLast().reader(), range.apply(main), page);
@@ -78,6 +92,10 @@ final class OverlayScan implements Iterator<Entry> {
             if (entry == null) {
                 return null;
             }
+            if (first.isValueDropped) {
+                // Only an erasure removes a row of an ancestor.
+                entry = first.reader.get(entry.key()).orElse(null);
+            }
             Key key = first.key();
             while (!above.isEmpty() && above.element().key().equals(key)) {
                 advance(above.remove());
@@ -85,20 +103,24 @@ final class OverlayScan implements Iterator<Entry> {
             if (key.equals(bottom.key)) {
                 bottom.advance();
             }
-            if (Layer.isRow(entry)) {
+            if (entry != null && Layer.isRow(entry)) {
                 return entry;
             }
         }
     }
 
     /** The position of the scan in one layer. */
-    private static final class Cursor {
+    private final class Cursor {
         private final Reader reader;
         private final int pageSize;
         private KeyRange rest;
         private Iterator<Entry> page = List.<Entry>of().iterator();
         private boolean last;
         private int level;
+        private int limit;
+        private long bytesMax;
+        private long pageBytes;
+        private boolean isValueDropped;
         private @Nullable BranchKeys rebase;
         private @Nullable Entry entry;
         private @Nullable Key key;
@@ -107,17 +129,50 @@ final class OverlayScan implements Iterator<Entry> {
             this.reader = reader;
             this.rest = range;
             this.pageSize = pageSize;
+            this.limit = pageSize;
         }
 
         Key key() {
             return Objects.requireNonNull(key);
         }
 
+        /**
+         * Returns the first entries that fit this layer's share, at least one, and charges them.
+         */
+        private List<Entry> buffer(List<Entry> read) {
+            int count = 0;
+            long bytes = 0;
+            for (Entry each : read) {
+                long more = ENTRY_BYTES + (long) each.key().bytes().length + each.value().length;
+                if (count > 0 && bytes + more > bytesMax) {
+                    break;
+                }
+                bytes += more;
+                count++;
+            }
+            List<Entry> kept = count == read.size() ? read : List.copyOf(read.subList(0, count));
+            // Entries that do not fit are read twice, so the next page asks for about as many as
+            // fit.
+            limit = Math.clamp(bytes > bytesMax / 2 ? count : 2L * limit, 1, pageSize);
+            isValueDropped = bytes > bytesMax;
+            if (isValueDropped) {
+                Entry large = kept.getFirst();
+                kept = List.of(new Entry(large.key(), BranchOverlay.PRESENT, large.stamp()));
+                bytes -= large.value().length;
+            }
+            bufferedBytes += bytes - pageBytes;
+            pageBytes = bytes;
+            if (bufferedBytes > UNCHARGED_BYTES) {
+                ResourceAccount.reserveForScan(bufferedBytes);
+            }
+            return kept;
+        }
+
         void advance() {
             if (!page.hasNext() && !last) {
-                Reader.Slice slice = reader.slice(rest, pageSize);
-                List<Entry> read = slice.entries();
-                last = slice.isLast();
+                Reader.Slice slice = reader.slice(rest, limit);
+                List<Entry> read = rebase == null ? slice.entries() : buffer(slice.entries());
+                last = slice.isLast() && read.size() == slice.entries().size();
                 if (!last && pageSize == Reader.PAGE) {
                     Reader.yieldBetweenPages();
                 }

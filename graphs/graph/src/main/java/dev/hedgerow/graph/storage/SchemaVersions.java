@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -28,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  * cached.
  */
 public final class SchemaVersions {
-    private static final int KEPT_MAX = 1_000;
+    /** About 300 bytes each. */
+    private static final int FOLLOWED_MAX = 1_000;
 
-    private final Mappers kept = new Mappers();
-    private final Cache<Follower, Integer> followed = cache(KEPT_MAX);
-
-    private final Mappers pending = new Mappers();
+    private final Mappers kept = new Mappers(CacheBudget.SCHEMAS.bytes());
+    private final Cache<Follower, Integer> followed =
+            Caffeine.newBuilder().maximumSize(FOLLOWED_MAX).executor(Runnable::run).build();
     private final LongAdder backfilled = new LongAdder();
     private final Schemas.Expressions expressions;
 
@@ -54,42 +55,55 @@ public final class SchemaVersions {
      * The mapper for writers of a branch with a pending version, which has only one predecessor.
      */
     RowMapper pending(GraphId graph, int number, Supplier<RowMapper> build) {
-        var version = new Version(graph, number);
-        RowMapper known = pending.getIfPresent(version);
+        var version = new Version(graph, number, true);
+        RowMapper known = kept.getIfPresent(version);
         if (known == null) {
             known = build.get();
-            pending.put(version, known);
+            kept.put(version, known);
         }
         return known;
     }
 
-    private record Version(GraphId graph, int number) {}
+    private record Version(GraphId graph, int number, boolean isPending) {}
 
     private record Follower(GraphId graph, String branch) {}
 
     /**
-     * An open schema can have megabytes of rules, and a version for each. Weights in one cache
-     * would not do: W-TinyLFU rejects a new entry that is heavier than its window.
+     * A cache that admits every new entry. A request looks up its schema many times, and W-TinyLFU
+     * alone would reject an entry that is heavier than its window, to be compiled each time.
      */
     private static final class Mappers {
-        private static final int RULES_OF_SMALL = 200;
-        private static final int LARGE_MAX = 32;
+        private final long bytesMax;
+        private final Cache<Version, RowMapper> cache;
 
-        private final Cache<Version, RowMapper> small = cache(KEPT_MAX);
-        private final Cache<Version, RowMapper> large = cache(LARGE_MAX);
+        Mappers(long bytesMax) {
+            this.bytesMax = bytesMax;
+            cache =
+                    Caffeine.newBuilder()
+                            .maximumWeight(bytesMax)
+                            .weigher(this::weight)
+                            .executor(Runnable::run)
+                            .build();
+        }
+
+        /** The two versions of a schema change always fit together. */
+        private int weight(Version version, RowMapper rows) {
+            long bytes = rows.schema().heapBytes() + rows.pending().heapBytes();
+            return (int) Math.min(bytesMax / 2, CacheBudget.weight(bytes));
+        }
 
         @Nullable RowMapper getIfPresent(Version version) {
-            RowMapper known = small.getIfPresent(version);
-            return known == null ? large.getIfPresent(version) : known;
+            return cache.getIfPresent(version);
         }
 
         void put(Version version, RowMapper rows) {
-            (rows.schema().labelRules().size() > RULES_OF_SMALL ? large : small).put(version, rows);
+            var eviction = cache.policy().eviction().orElseThrow();
+            long room = bytesMax - weight(version, rows);
+            while (eviction.weightedSize().orElseThrow() > room) {
+                cache.invalidateAll(eviction.coldest(1).keySet());
+            }
+            cache.put(version, rows);
         }
-    }
-
-    private static <K, V> Cache<K, V> cache(int size) {
-        return Caffeine.newBuilder().maximumSize(size).executor(Runnable::run).build();
     }
 
     /** The last known schema version of the branch; 0 if it is unknown. */
@@ -103,7 +117,7 @@ public final class SchemaVersions {
     }
 
     RowMapper rows(Store store, GraphId graph, int number) {
-        var version = new Version(graph, number);
+        var version = new Version(graph, number, false);
         RowMapper known = kept.getIfPresent(version);
         if (known != null) {
             return known;
@@ -115,7 +129,7 @@ public final class SchemaVersions {
 
     /** The row mapper, at the reader's timestamp. */
     RowMapper rows(Reader reader, GraphId graph, int number) {
-        var version = new Version(graph, number);
+        var version = new Version(graph, number, false);
         RowMapper known = kept.getIfPresent(version);
         if (known != null) {
             return known;

@@ -14,13 +14,13 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
-import dev.hedgerow.graph.storage.RowMemory;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
@@ -160,7 +160,7 @@ public final class Committer {
                         overtaken.set(new BranchKeys(graphContext.id(), branch.number()));
                     }
                     endPause(tx, branch, pause);
-                    try (var memory = new RowMemory()) {
+                    try (var memory = new MemoryReservation()) {
                         return attempt(tx, branch, request, typed, memory);
                     }
                 };

@@ -2,7 +2,10 @@ package dev.hedgerow.schema.language;
 
 import dev.hedgerow.schema.language.Token.Kind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * Splits the text of a schema into tokens. It reports invalid characters and continues after them.
@@ -12,8 +15,13 @@ final class Lexer {
     private static final int HEX = 16;
     private static final int ASCII_MAX = 127;
 
+    /** A token with its text and its part of the syntax tree. */
+    private static final int TOKEN_BYTES = 80;
+
     private final String text;
     private final Problems problems;
+    private final LongConsumer memory;
+    private final Map<String, String> interned = new HashMap<>();
     private final List<Token> tokens = new ArrayList<>();
     private int at;
     private int line = 1;
@@ -21,14 +29,15 @@ final class Lexer {
     private int counted;
     private int characters;
 
-    private Lexer(String text, Problems problems) {
+    private Lexer(String text, Problems problems, LongConsumer memory) {
+        this.memory = memory;
         this.text = text;
         this.problems = problems;
     }
 
     /** The tokens. The last one is always an END. */
-    static List<Token> tokens(String text, Problems problems) {
-        var lexer = new Lexer(text, problems);
+    static List<Token> tokens(String text, Problems problems, LongConsumer memory) {
+        var lexer = new Lexer(text, problems, memory);
         lexer.run();
         return lexer.tokens;
     }
@@ -248,7 +257,13 @@ final class Lexer {
     }
 
     private void add(Kind kind, String meaning, int start) {
-        tokens.add(new Token(kind, meaning, line, column(start)));
+        memory.accept(TOKEN_BYTES);
+        tokens.add(
+                new Token(
+                        kind,
+                        interned.computeIfAbsent(meaning, each -> each),
+                        line,
+                        column(start)));
     }
 
     /** Continues from the last requested position, so that a long line takes linear time. */

@@ -344,6 +344,7 @@ final class OpenCompiler {
             problems.report(at, "the %s excludes the %s".formatted(rule, rival), "remove one");
         } else if (rules.size() == SystemTypes.RULES_MAX + 1) {
             problems.report(at, "a schema has at most %,d rules".formatted(SystemTypes.RULES_MAX));
+            problems.throwIfAny();
         }
     }
 }

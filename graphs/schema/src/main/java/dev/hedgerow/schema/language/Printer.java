@@ -124,6 +124,16 @@ public final class Printer {
         return printer.out.isEmpty() ? Schemas.TYPED : printer.out.toString();
     }
 
+    /** The characters that {@link #printPairs} needs for a type, without the names of its ends. */
+    static int lengthWithoutEnds(EntityType type) {
+        var printer = new Printer();
+        switch (type) {
+            case NodeType node -> printer.node(node);
+            case EdgeType edge -> printer.edge(edge, "");
+        }
+        return printer.out.length();
+    }
+
     /** The name of a property, in backticks if it needs them. */
     public static String name(String name) {
         return Lexer.isPlainName(name) && !Names.LITERALS.contains(name) ? name : inBackticks(name);

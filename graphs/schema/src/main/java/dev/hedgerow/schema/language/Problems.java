@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Collects the errors of a schema, up to a limit. */
+/** Collects the errors of a schema, and ends the compilation at a limit. */
 final class Problems {
     private static final int MAX = 100;
 
@@ -32,14 +32,13 @@ final class Problems {
         String place = file + ":" + line + ":" + column;
         var one = new Placed(line, column, new Violation(place, problem, fix));
         // an error in an interface is reported once, not for each node type
-        if (!isFull() && !placed.contains(one)) {
+        if (!placed.contains(one)) {
             placed.add(one);
         }
-    }
-
-    /** Whether the limit is reached, so that no further search is useful. */
-    boolean isFull() {
-        return placed.size() >= MAX;
+        // Each further error would cost a search for a suggestion that nobody reads.
+        if (placed.size() == MAX) {
+            throwIfAny();
+        }
     }
 
     boolean isEmpty() {

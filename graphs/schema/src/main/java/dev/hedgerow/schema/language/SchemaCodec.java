@@ -253,7 +253,8 @@ public final class SchemaCodec {
                         "A stored schema has format %d; this version reads format %d: use a newer"
                                 .formatted(stored.number(0), FORMAT));
             }
-            return numbered(stored, SchemaCompiler.compile("stored schema", stored.string(3)));
+            return numbered(
+                    stored, SchemaCompiler.compile("stored schema", stored.string(3), _ -> {}));
         } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw HedgerowException.causedBy(e, Failure.CORRUPT, "A stored schema is damaged");
         } catch (HedgerowException e) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public final class SchemaCompiler {
     static final int BYTES_MAX = 1 << 20;
 
     private final Problems problems;
+    private final SchemaSize size;
     private final RowDefinitionCompiler shapes;
     private final AnnotationRules annotationRules;
     private final Map<String, InterfaceSyntax> interfaces = new LinkedHashMap<>();
@@ -50,14 +52,19 @@ public final class SchemaCompiler {
 
     private int nextNumber = 1;
 
-    private SchemaCompiler(Problems problems) {
+    private SchemaCompiler(Problems problems, LongConsumer memory) {
+        this.size = new SchemaSize(problems, memory);
         this.problems = problems;
         this.shapes = new RowDefinitionCompiler(problems);
         this.annotationRules = new AnnotationRules(problems);
     }
 
-    /** See {@link dev.hedgerow.schema.Schemas#parse}. */
-    public static Schema compile(String file, String text) {
+    /**
+     * See {@link dev.hedgerow.schema.Schemas#parse}.
+     *
+     * @param memory is told the bytes of each token and type, and can throw to end the compilation
+     */
+    public static Schema compile(String file, String text, LongConsumer memory) {
         var problems = new Problems(file);
         int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > BYTES_MAX) {
@@ -68,7 +75,7 @@ public final class SchemaCompiler {
                     "");
             problems.throwIfAny();
         }
-        List<Token> tokens = Lexer.tokens(text, problems);
+        List<Token> tokens = Lexer.tokens(text, problems, memory);
         if (tokens.getFirst().kind() == Token.Kind.NAME
                 && tokens.getFirst().text().equals("open")) {
             return OpenCompiler.compile(tokens, problems);
@@ -79,13 +86,10 @@ public final class SchemaCompiler {
                         && tokens.getFirst().text().equals("typed");
         List<Declaration> declarations =
                 Parser.parse(tokens.subList(mayBeEmpty ? 1 : 0, tokens.size()), problems);
-        if (problems.isFull()) {
-            problems.throwIfAny();
-        }
         if (declarations.isEmpty() && problems.isEmpty() && !mayBeEmpty) {
             problems.report(1, 1, "there is no type in the schema", "declare a node type");
         }
-        Schema schema = new SchemaCompiler(problems).schema(declarations);
+        Schema schema = new SchemaCompiler(problems, memory).schema(declarations);
         problems.throwIfAny();
         return schema;
     }
@@ -94,7 +98,7 @@ public final class SchemaCompiler {
     public static Property property(String name, String text) {
         var problems = new Problems(name);
         Optional<Property> property =
-                TypeParser.property(name, Lexer.tokens(text, problems), problems);
+                TypeParser.property(name, Lexer.tokens(text, problems, _ -> {}), problems);
         problems.throwIfAny();
         return property.orElseThrow();
     }
@@ -191,6 +195,7 @@ public final class SchemaCompiler {
                 shapes.compile(syntax.name(), false, properties, syntax.body().rules());
         var type =
                 new NodeType(nextNumber++, syntax.name().text(), implemented, shape, annotations);
+        size.add(syntax.name(), type, 1);
         defaults(syntax.name(), type);
         return type;
     }
@@ -239,6 +244,8 @@ public final class SchemaCompiler {
                                 annotations));
             }
         }
+        // The pairs still share one definition. Storing or planning the schema copies it.
+        size.add(name, edges.getLast(), sources.size() * targets.size());
         defaults(name, edges.getLast());
     }
 

@@ -76,9 +76,8 @@ final class TokenStream {
         return new SyntaxError();
     }
 
-    /** Whether parsing can stop: at the end, or after too many errors. */
     boolean isEnd() {
-        return peek().kind() == Kind.END || problems.isFull();
+        return peek().kind() == Kind.END;
     }
 
     /** Whether a declaration begins here. A property can have the name {@code node}. */
