@@ -183,6 +183,15 @@ class RepetitiveInputsTest {
         post(GRAPH + "/query", Map.of("cypher", cypher, "timeoutMs", 2_000));
     }
 
+    /** This has no short deadline, which would end it before its operators are created. */
+    @Test
+    void wideDistinctClausesAreChargedForTheirColumns() {
+        String cypher =
+                "WITH " + many(990, "1 AS a#", ",") + " WITH DISTINCT *".repeat(500) + " RETURN 1";
+        assertThat(post(GRAPH + "/query", Map.of("cypher", cypher)).body())
+                .contains("limit_exceeded");
+    }
+
     private static String matching(String clauses) {
         return "query q0() { match { $a: A\n" + clauses + " } return { $a.id } }";
     }

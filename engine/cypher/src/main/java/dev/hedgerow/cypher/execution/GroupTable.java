@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
  * key column at a time, and needs no object for integers, entities and dictionary codes.
  */
 public final class GroupTable {
+    /** A key column with its empty hash tables. */
+    private static final long COLUMN_BYTES = 1_000;
+
+    /** The buffers of so few columns are small beside the batch itself. */
+    private static final int UNCHARGED_COLUMNS = 4;
+
     private final List<Key> keys;
     private final Execution execution;
     private final Reservation memory;
@@ -68,10 +74,14 @@ public final class GroupTable {
         if (groups.length < batch.size()) {
             groups = new int[batch.capacity()];
         }
+        batchMemory.clear();
+        if (keys.size() > UNCHARGED_COLUMNS) {
+            // Each WITH DISTINCT * can have a thousand columns, even for a single row.
+            batchMemory.reserve(keys.size() * (COLUMN_BYTES + 2L * Integer.BYTES * groups.length));
+        }
         if (columns.isEmpty()) {
             keys.forEach(each -> columns.add(new KeyColumn(each)));
         }
-        batchMemory.clear();
         for (int i = 0; i < columns.size(); i++) {
             KeyColumn column = columns.get(i);
             int[] ids = column.ids(batch);
