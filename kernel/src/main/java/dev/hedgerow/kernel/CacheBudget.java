@@ -20,8 +20,6 @@ public enum CacheBudget {
     THROTTLE(6),
     /** The sessions that Bolt connections share. */
     LOGONS(1),
-    /** The bases of forked branches. */
-    LINEAGES(4),
     /** The branches that have no source and no pinned release. */
     FRESHNESS(2),
     /** What the merges of reviews would do. */

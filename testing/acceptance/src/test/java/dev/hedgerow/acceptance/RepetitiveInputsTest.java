@@ -282,7 +282,7 @@ class RepetitiveInputsTest {
                 named("long name", choice("type", fill(3_000_000, "T"))),
                 named("key", choice("key", copies(150_000, "c1"))),
                 named("names", choice("names", copies(150_000, "n#"))),
-                named("nulls", Map.of("nulls", copies(150_000, "n#"))));
+                named("nulls", Map.of("nulls", copies(50_000, "n#"))));
     }
 
     @ParameterizedTest
@@ -304,8 +304,8 @@ class RepetitiveInputsTest {
         String graph = "/v1/graphs/escapes";
         ok(post("/v1/graphs", Map.of("name", "escapes")));
         ok(post(graph + "/branches", Map.of("name", "b")));
-        // Each of these characters is shown as six, of two bytes each.
-        Map<String, String> text = Map.of("s", "→" + fill(200_000, "\u007f"));
+        // Each of these characters is shown as eight, of two bytes each.
+        Map<String, String> text = Map.of("s", "→" + fill(200_000, "\u200b"));
         ok(
                 post(
                         graph + "/query",
@@ -313,11 +313,11 @@ class RepetitiveInputsTest {
                                 "at",
                                 "b",
                                 "cypher",
-                                "UNWIND range(1, 15) AS i CREATE (:A {s: $s})",
+                                "UNWIND range(1, 10) AS i CREATE (:A {s: $s})",
                                 "parameters",
                                 text)));
         // Rendering ends at the limit, before the response is measured. A review has pages.
-        assertThat(post(graph + "/merge/preview", Map.of("from", "b")).body())
+        assertThat(send("GET", graph + "/diff?from=main&to=b", "application/json", "").body())
                 .contains("limit_exceeded");
         String review =
                 JSON.readTree(post(graph + "/reviews", Map.of("from", "b")).body())

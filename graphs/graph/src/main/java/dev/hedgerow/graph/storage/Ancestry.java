@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.Segment;
 import dev.hedgerow.graph.storage.BranchRecord.Ancestor;
-import dev.hedgerow.kernel.CacheBudget;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -21,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * it once, and a lineage of any depth costs one lookup in memory.
  */
 public final class Ancestry {
-    private static final long KEPT_MAX = CacheBudget.LINEAGES.entries(250);
+    /** About 250 bytes each. */
+    private static final int KEPT_MAX = 20_000;
 
     private final Store store;
     private final Cache<Forked, Segment> bases =

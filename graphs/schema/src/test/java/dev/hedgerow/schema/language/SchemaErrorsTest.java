@@ -182,7 +182,8 @@ class SchemaErrorsTest {
         for (int i = 0; i < 20; i++) {
             text.append("node N").append(i).append(" implements I {}\n");
         }
-        assertThat(violations(text.toString()).getFirst().problem()).contains("with all its");
+        assertThat(violations(text.toString()).getFirst().problem())
+                .contains("the expanded schema must have at most 1,000,000 bytes");
     }
 
     @ParameterizedTest
