@@ -157,7 +157,7 @@ final class OverlayScan implements Iterator<Entry> {
             isValueDropped = bytes > bytesMax;
             if (isValueDropped) {
                 Entry large = kept.getFirst();
-                kept = List.of(new Entry(large.key(), BranchOverlay.PRESENT, large.stamp()));
+                kept = List.of(new Entry(large.key(), new byte[0], large.stamp()));
                 bytes -= large.value().length;
             }
             bufferedBytes += bytes - pageBytes;
