@@ -340,7 +340,7 @@ class RepetitiveInputsTest {
                 HttpRequest.newBuilder(URI.create(server.url() + path))
                         .header("Authorization", "Bearer " + server.token().orElseThrow())
                         .header("Content-Type", type)
-                        .timeout(Duration.ofSeconds(30))
+                        .timeout(Duration.ofMinutes(1))
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
                         .build();
 
