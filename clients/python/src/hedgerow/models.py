@@ -105,7 +105,9 @@ class Commit:
     read: int | None = None
     #: Whether this is a preview. ``commit`` is then the head.
     preview: bool = False
-    #: The changed rows, if the request asked for them
+    #: The changed rows, if the request asked for them. After a commit it is absent, and never
+    #: partial, if they are more than 100,000 or do not fit into memory: read the diff of ``commit``
+    #: then
     diff: tuple[Change, ...] = ()
     #: For a merge, a revert and its preview, what changes in the schema, including indexes and
     #: constraints

@@ -3203,7 +3203,7 @@ export interface WriteResult {
     replayed: boolean;
     /** Whether this is a preview. `commit` is then the head. */
     preview?: boolean;
-    /** The changed rows, if the request asked for them */
+    /** The changed rows, if the request asked for them. After a commit it is absent, and never partial, if they are more than 100,000 or do not fit into memory: read the diff of `commit` then */
     diff?: Change[];
     /** For a load, the number of rows read, also rows without a change */
     read?: number;

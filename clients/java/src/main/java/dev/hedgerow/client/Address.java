@@ -149,7 +149,7 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
             // another node may listen at the default address, with other data
             throw ClientException.local(
                     Failure.UNAVAILABLE,
-                    "No server runs on the data directory %1$s: start it with 'hedgerow up --data %1$s', or use --open %1$s. If another user runs it, run this command as that user"
+                    "No server runs on the data directory %1$s: start it with 'hedgerow up --data %1$s', or use --open %1$s. Only servers of the same user and HOME are found"
                             .formatted(data.orElseThrow()));
         }
         if (running.isEmpty()) {

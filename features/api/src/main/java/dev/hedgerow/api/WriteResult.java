@@ -10,7 +10,9 @@ import java.util.Optional;
  * @param counts the numbers of inserted, changed and deleted rows by type
  * @param replayed whether this is the first response to a repeated request
  * @param preview whether this is a preview. {@code commit} is then the head.
- * @param diff the changed rows, if the request asked for them
+ * @param diff the changed rows, if the request asked for them. After a commit it is absent, and
+ *     never partial, if they are more than 100,000 or do not fit into memory: read the diff of
+ *     {@code commit} then
  * @param read for a load, the number of rows read, also rows without a change
  * @param schema for a merge, a revert and its preview, what changes in the schema, including
  *     indexes and constraints

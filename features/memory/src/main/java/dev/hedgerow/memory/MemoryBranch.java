@@ -20,6 +20,7 @@ import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -75,11 +76,21 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
                                     try (var now = core.store().snapshot()) {
                                         return GraphSettings.standingOf(
                                                         now, graph.id(), wanted, principal.actor())
+
+                                                // An earlier token of this name can have had
+                                                // another prefix.
+                                                .or(() -> writableStanding(now, principal, graph))
                                                 .orElse(wanted);
                                     }
                                 })
                         .orElse(Branch.MAIN);
         return new MemoryBranch(core, principal, graph, name, own.isPresent());
+    }
+
+    private static Optional<String> writableStanding(Reader now, Principal principal, Graph graph) {
+        return GraphSettings.standing(now, graph.id(), principal.actor()).stream()
+                .filter(name -> Permissions.mayWrite(principal, graph.entry(), name))
+                .findFirst();
     }
 
     /** The caller's name within its prefix, or the one branch that it may write. */
@@ -132,7 +143,7 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
         if (!isWritable) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may write no branch of %s, so it can only recall: ask the user for one with a branch prefix"
+                    "The token of %s may write no branch of %s, so it can only recall: ask the user for one with a branch prefix, which the policy must also let that user write"
                             .formatted(principal.actor(), graph.entry().name()));
         }
         MemoryBranch memory =

@@ -11,7 +11,10 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +52,7 @@ final class AllowedChanges {
     private final Set<EntityKey> deleted = new HashSet<>();
 
     private final Set<EntityKey.NodeKey> created = new HashSet<>();
+    private final Set<EntityKey.NodeKey> random = new HashSet<>();
 
     /** The new relationships whose types the rule does not name. */
     private final Set<Link> links = new LinkedHashSet<>();
@@ -63,7 +68,7 @@ final class AllowedChanges {
      * Returns how many rows of the merge count, and how many of them as deleted.
      *
      * @param rows all that the merge changes
-     * @param memories the standing branches from which no new node may be copied
+     * @param others the branches from which no new node may be copied
      * @throws AutomaticMerges.Declined for the first change that the rule does not allow
      */
     static Amount of(
@@ -72,7 +77,7 @@ final class AllowedChanges {
             Effect effect,
             Rule rule,
             long rows,
-            List<String> memories,
+            Supplier<List<String>> others,
             Optional<Function<List<ChangedRow>, Interpretation>> interpreter) {
         var changes = new AllowedChanges(rule);
         var kept = new LinkedHashMap<EntityKey, ChangedRow>();
@@ -103,34 +108,47 @@ final class AllowedChanges {
                 .filter(link -> !attached.contains(link.key()))
                 .forEach(link ->
                         changes.requireAmongNewNodes(link, interpreted.contains(link.key())));
-        changes.requireNoCopies(graph, memories);
+        changes.requireNoCopies(graph, others);
         return new Amount(
                 rows - interpreted.size() + meaning.entries().size(), changes.deleted.size());
     }
 
     /**
-     * A cherry-pick, revert or unify copies a node with its id. A standing branch follows main
-     * without a review, so it would join its pending node with the copy unseen.
+     * A cherry-pick, revert or unify copies a node with its id. A branch that then merges main
+     * would join its pending node with the copy, and no review would show that.
      */
-    private void requireNoCopies(Graph graph, List<String> memories) {
-        List<EntityKey.NodeKey> random =
-                created.stream()
-                        .filter(node ->
-                                node.key().getFirst() instanceof UUID id
-                                        && !OpenRow.DerivedIds.isDerived(id))
-                        .toList();
+    private void requireNoCopies(Graph graph, Supplier<List<String>> others) {
+
         if (random.isEmpty()) {
             return;
         }
-        for (String memory : memories) {
+        for (String branch : others.get()) {
             ResourceAccount.current().checkpoint();
-            try (GraphView view = graph.view(new ViewAddress.Head(memory))) {
+            try (GraphView view = graph.view(new ViewAddress.Head(branch))) {
                 require(
-                        random.stream().allMatch(node -> view.node(node).isEmpty()),
+                        random.stream().noneMatch(node -> has(view, node)),
                         "It copies a node that is pending on %s",
-                        memory);
+                        branch);
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.BRANCH_NOT_FOUND) {
+                    throw e;
+                }
             }
         }
+    }
+
+    private static boolean has(GraphView view, EntityKey.NodeKey node) {
+        return view.schema()
+                        .node(node.type())
+                        .filter(type -> type.hasGeneratedId() || OpenRow.isOpen(type))
+                        .isPresent()
+                && view.node(node).isPresent();
+    }
+
+    private static boolean hasRandomId(Node node) {
+        return node.type().hasGeneratedId()
+                || (OpenRow.isOpen(node.type())
+                        && !OpenRow.DerivedIds.isDerived((UUID) node.key().getFirst()));
     }
 
     private void add(Change change) {
@@ -148,6 +166,9 @@ final class AllowedChanges {
             List<String> labels = row.after().orElseThrow().labels();
             if (change instanceof Change.OfNode node) {
                 created.add(node.key());
+                if (hasRandomId(node.after().orElseThrow())) {
+                    random.add(node.key());
+                }
             } else if (!rule.attach().contains(labels.getFirst())) {
                 links.add(
                         new Link(

@@ -3,9 +3,9 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Turns;
 import dev.hedgerow.core.access.Principal;
-import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -13,6 +13,7 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Page;
 import dev.hedgerow.reviews.ChangeInterpreter.Interpretation;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
@@ -27,6 +28,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Merges a review that stays within the rule of its target branch. The checks run on the head into
@@ -258,26 +261,30 @@ public final class AutomaticMerges {
                     || rows > ChangeInterpreter.ROWS_PER_ENTRY * rule.perReview().rows()) {
                 requireWithin(new Amount(rows, 0), rule.perReview(), "by it");
             }
-            List<String> memories = otherMemories(author, graph, merge.from());
+            Supplier<List<String>> others = () -> foreignBranches(author, graph, merge);
             return core.preview(
                     author,
                     graph,
-                    () ->
-                            AllowedChanges.of(
-                                    graph, merge, effect, rule, rows, memories, interpreter));
+                    () -> AllowedChanges.of(graph, merge, effect, rule, rows, others, interpreter));
         }
     }
 
-    /** The standing branches that the author can have copied from. A memory's token reads none. */
-    private List<String> otherMemories(Principal author, Graph graph, String source) {
+    /** The branches whose pending nodes the author can have copied. A memory's token reads none. */
+    private static List<String> foreignBranches(Principal author, Graph graph, MergeRequest merge) {
         if (author.credential().memoryOnly()) {
             return List.of();
         }
-        try (var now = core.store().snapshot()) {
-            return GraphSettings.standing(now, graph.id()).stream()
-                    .filter(name -> !name.equals(source))
-                    .toList();
-        }
+        return Stream.iterate(
+                        graph.branches(Optional.empty(), Page.Request.LIMIT_MAX),
+                        page -> !page.isEmpty(),
+                        page ->
+                                graph.branches(
+                                        Optional.of(page.getLast().name()), Page.Request.LIMIT_MAX))
+                .flatMap(List::stream)
+                .filter(branch -> !branch.actor().equals(author.actor()))
+                .map(Branch::name)
+                .filter(name -> !name.equals(merge.from()) && !name.equals(merge.into()))
+                .toList();
     }
 
     private static void requireWithin(Amount amount, Amount limit, String subject) {

@@ -12,7 +12,10 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -77,6 +80,28 @@ final class LargeSchemasTest {
                                             each.getKey().schema("main").equals(each.getValue())))
                     .as("all are still cached")
                     .isFalse();
+        }
+    }
+
+    @Test
+    void idleSchemaMakesRoomForActiveOnes(@TempDir Path folder) {
+        try (Store store = Stores.open(folder, Environment.system())) {
+            var graphs = new Graphs(store, Environment.system());
+            var all = new ArrayList<Graph>();
+            for (long bytes = 0;
+                    all.size() < 3 || bytes <= 2 * CacheBudget.SCHEMAS.bytes();
+                    bytes += all.getLast().schema("main").heapBytes()) {
+                all.add(
+                        graphs.create(
+                                new CreateGraph(
+                                        "default", "g" + all.size(), inherited(150), "s", "ann")));
+                IntStream.range(0, 100).forEach(_ -> all.getLast().schema("main"));
+            }
+            Supplier<List<Schema>> round =
+                    () -> all.subList(0, 2).stream().map(graph -> graph.schema("main")).toList();
+            IntStream.range(0, 3).forEach(_ -> round.get());
+
+            assertThat(round.get().equals(round.get())).as("both stay cached").isTrue();
         }
     }
 }

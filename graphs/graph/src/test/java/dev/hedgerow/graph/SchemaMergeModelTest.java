@@ -275,7 +275,7 @@ class SchemaMergeModelTest {
                 for (NodeType type : view.schema().nodes()) {
                     for (Node node : view.nodes(type)) {
                         // through an index, if there is one
-                        var values = new HashMap<>(node.properties());
+                        var values = new HashMap<String, @Nullable Object>(node.properties());
                         values.remove("id");
                         assertThat(view.find(type, values, Optional.empty(), STEPS)).contains(node);
                     }

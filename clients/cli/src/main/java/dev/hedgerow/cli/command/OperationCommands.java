@@ -65,7 +65,9 @@ public final class OperationCommands implements PlainCommand.Group {
                             paramLabel = "ID",
                             description = "Only operations on this volume of the provider")
                     Optional<String> volume,
-            @Option(names = "--all-tenants", description = "Of every tenant; only for the operator")
+            @Option(
+                            names = "--all-tenants",
+                            description = "Of every tenant, without --graph; only for the operator")
                     boolean allTenants,
             @Option(names = "--in-flight", description = "Only operations that have not ended")
                     boolean inFlight,

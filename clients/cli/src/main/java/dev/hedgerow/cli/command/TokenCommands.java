@@ -58,7 +58,10 @@ public final class TokenCommands implements PlainCommand.Group {
 
     @Command(name = "create", description = "Create a token and print it; it is not shown again")
     int create(
-            @Parameters(paramLabel = "NAME", description = "Name shown in the log") String name,
+            @Parameters(
+                            paramLabel = "NAME",
+                            description = "Name shown in the log; it owns the branches")
+                    String name,
             @Option(
                             names = "--right",
                             paramLabel = "read|write|administer",

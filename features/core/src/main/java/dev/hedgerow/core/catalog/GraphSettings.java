@@ -111,9 +111,12 @@ public final class GraphSettings implements GraphPart {
         return Optional.empty();
     }
 
-    /** The names of all standing branches of a graph. */
-    public static List<String> standing(Reader reader, GraphId graph) {
-        return List.copyOf(all(reader, STANDING, graph, row -> row).keySet());
+    /** The names of an agent's standing branches. */
+    public static List<String> standing(Reader reader, GraphId graph, String agent) {
+        return all(reader, STANDING, graph, row -> row.string(0)).entrySet().stream()
+                .filter(each -> each.getValue().equals(agent))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     public static void putStanding(Transaction tx, GraphId graph, String branch, String agent) {

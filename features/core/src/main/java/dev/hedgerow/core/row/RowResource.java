@@ -20,6 +20,7 @@ import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.files.Row;
@@ -85,7 +86,7 @@ public final class RowResource {
 
     public List<Route> routes() {
         return List.of(
-                Route.of(RowEndpoints.MUTATE, this::mutate)
+                Route.replying(RowEndpoints.MUTATE, this::mutate)
                         .needs(Privilege.WRITE, WRITE_ROWS)
                         .onlyCommits(),
                 Route.of(RowEndpoints.SHOW_NODE, this::node),
@@ -97,7 +98,7 @@ public final class RowResource {
     /**
      * Writes mixed rows as one atomic commit. If rows are invalid, the failure lists all problems.
      */
-    private WriteResult mutate(Call call, MutateRequest request) {
+    private Reply mutate(Call call, MutateRequest request) {
         Principal principal = call.principal();
         Mutate body = request.body();
         if (body.ops().isEmpty() || body.ops().size() > OPS_MAX) {
@@ -130,10 +131,22 @@ public final class RowResource {
                                 write(principal, graph, branch, changes, body.ops(), key, requests))
                         .orThrow();
         WriteResult result = RowViews.written(graph, branch, committed);
-        return body.wanted().filter("diff"::equals).isPresent()
-                ? result.withDiff(
-                        RowViews.changes(changes(principal, graph, branch, committed.commit())))
-                : result;
+        Reply brief = Reply.ok(result);
+        if (body.wanted().filter("diff"::equals).isEmpty()
+                || committed.counts().total() > DIFF_MAX) {
+            return brief;
+        }
+        try {
+            List<History.Change> diff =
+                    RowViews.changes(
+                            changes(graph, branch, committed.commit()),
+                            new Captions(Map.of()),
+                            List.of());
+            return new Reply.Committed(Reply.ok(result.withDiff(diff)), 0, brief);
+        } catch (HedgerowException _) {
+            // The client would take an error for a write that has not happened.
+            return brief;
+        }
     }
 
     private WriteOutcome write(
@@ -199,8 +212,7 @@ public final class RowResource {
     }
 
     /** The changes of one commit; empty if the branch does not have the commit. */
-    private List<Change> changes(
-            Principal principal, Graph open, String branch, CommitTimestamp commit) {
+    private List<Change> changes(Graph open, String branch, CommitTimestamp commit) {
 
         List<Commit> commits =
                 open.log(branch, Optional.of(new CommitTimestamp(commit.value() + 1)), 2);
@@ -209,10 +221,7 @@ public final class RowResource {
         }
         var before = new ViewAddress.AtCommit(commits.getLast().id());
         var selection = Difference.Selection.first(DIFF_MAX);
-        return engine.charged(
-                        principal.account(),
-                        () -> open.diff(before, new ViewAddress.AtCommit(commit), selection))
-                .changes();
+        return open.diff(before, new ViewAddress.AtCommit(commit), selection).changes();
     }
 
     private FindResult.NodeAt node(Call call, ShowNodeRequest request) {

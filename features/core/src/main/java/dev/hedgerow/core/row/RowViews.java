@@ -124,15 +124,6 @@ public final class RowViews {
     }
 
     /**
-     * The changes, without charging them: a write that has committed must not fail. The ends of
-     * relationships have captions if they are among them.
-     */
-    public static List<History.Change> changes(List<Change> changes) {
-        return ResourceAccount.UNLIMITED.bind(
-                () -> changes(changes, new Captions(Map.of()), List.of()));
-    }
-
-    /**
      * Renders changes at the expense of the current account.
      *
      * @param views have the other ends

@@ -15,11 +15,16 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +62,11 @@ public final class SchemaVersions {
     RowMapper pending(GraphId graph, int number, Supplier<RowMapper> build) {
         var version = new Version(graph, number, true);
         RowMapper known = kept.getIfPresent(version);
-        if (known == null) {
-            known = build.get();
-            kept.put(version, known);
+        if (known != null) {
+            return known;
         }
-        return known;
+        RowMapper built = build.get();
+        return kept.load(version, () -> built);
     }
 
     private record Version(GraphId graph, int number, boolean isPending) {}
@@ -69,40 +74,76 @@ public final class SchemaVersions {
     private record Follower(GraphId graph, String branch) {}
 
     /**
-     * A cache that admits every new entry. A request looks up its schema many times, and W-TinyLFU
-     * alone would reject an entry that is heavier than its window, to be compiled each time.
+     * A cache with second-chance (CLOCK) eviction, which admits every new entry. A request looks up
+     * its schema many times, and W-TinyLFU would reject a heavy entry, to be compiled each time.
      */
     private static final class Mappers {
         private final long bytesMax;
-        private final Cache<Version, RowMapper> cache;
+        private final Map<Version, Slot> slots = new ConcurrentHashMap<>();
+        private final ReentrantLock lock = new ReentrantLock();
+        private final SequencedMap<Version, Slot> clock = new LinkedHashMap<>();
+        private long bytes;
+
+        private final class Slot {
+            final RowMapper rows;
+            final long weight;
+            volatile boolean isUsed;
+
+            Slot(RowMapper rows) {
+                this.rows = rows;
+                // The two versions of a schema change always fit together.
+                weight =
+                        Math.min(
+                                bytesMax / 2,
+                                CacheBudget.weight(
+                                        rows.schema().heapBytes() + rows.pending().heapBytes()));
+            }
+        }
 
         Mappers(long bytesMax) {
             this.bytesMax = bytesMax;
-            cache =
-                    Caffeine.newBuilder()
-                            .maximumWeight(bytesMax)
-                            .weigher(this::weight)
-                            .executor(Runnable::run)
-                            .build();
-        }
-
-        /** The two versions of a schema change always fit together. */
-        private int weight(Version version, RowMapper rows) {
-            long bytes = rows.schema().heapBytes() + rows.pending().heapBytes();
-            return (int) Math.min(bytesMax / 2, CacheBudget.weight(bytes));
         }
 
         @Nullable RowMapper getIfPresent(Version version) {
-            return cache.getIfPresent(version);
+            Slot slot = slots.get(version);
+            if (slot == null) {
+                return null;
+            }
+            if (!slot.isUsed) {
+                slot.isUsed = true;
+            }
+            return slot.rows;
         }
 
-        void put(Version version, RowMapper rows) {
-            var eviction = cache.policy().eviction().orElseThrow();
-            long room = bytesMax - weight(version, rows);
-            while (eviction.weightedSize().orElseThrow() > room) {
-                cache.invalidateAll(eviction.coldest(1).keySet());
+        /**
+         * @param compile runs once for concurrent callers, and must not wait
+         */
+        RowMapper load(Version version, Supplier<RowMapper> compile) {
+            Slot slot = slots.computeIfAbsent(version, _ -> new Slot(compile.get()));
+            lock.lock();
+            try {
+                if (!clock.containsKey(version)) {
+                    makeRoom(slot.weight);
+                    clock.put(version, slot);
+                    bytes += slot.weight;
+                }
+                return slot.rows;
+            } finally {
+                lock.unlock();
             }
-            cache.put(version, rows);
+        }
+
+        private void makeRoom(long weight) {
+            for (int chances = clock.size(); bytes + weight > bytesMax; chances--) {
+                Map.Entry<Version, Slot> oldest = clock.pollFirstEntry();
+                if (oldest.getValue().isUsed && chances > 0) {
+                    oldest.getValue().isUsed = false;
+                    clock.put(oldest.getKey(), oldest.getValue());
+                } else {
+                    slots.remove(oldest.getKey());
+                    bytes -= oldest.getValue().weight;
+                }
+            }
         }
     }
 
@@ -134,15 +175,13 @@ public final class SchemaVersions {
         if (known != null) {
             return known;
         }
-        var read = new RowMapper(read(reader, version));
-        kept.put(version, read);
-        return read;
+        Tuple stored = read(reader, version);
+        return kept.load(version, () -> new RowMapper(Schemas.decode(stored)));
     }
 
-    private static Schema read(Reader reader, Version version) {
+    private static Tuple read(Reader reader, Version version) {
         return reader.get(GraphKeys.schema(version.graph(), version.number()))
                 .map(Entry::tuple)
-                .map(Schemas::decode)
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.CORRUPT,

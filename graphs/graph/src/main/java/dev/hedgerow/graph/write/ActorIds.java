@@ -2,6 +2,7 @@ package dev.hedgerow.graph.write;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
@@ -16,6 +17,7 @@ import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Keeps a writer from choosing generated node ids (decision 0152). With the id of a node that is
  * pending on another branch, it could make a later merge join that node with its own.
  *
- * <p>An id that the branch lacks is replaced by a SHA-256 hash of the actor and that id, in nodes
- * and at the ends of edges. The mapping has no state, so rows can come in any order, and a repeated
- * load finds its nodes. All lookups use one snapshot, which the first one opens. Invalid ids are
- * left to {@link RowValidator}. Not thread-safe.
+ * <p>An id that both the branch and main lack is replaced by a SHA-256 hash of the actor and that
+ * id, in nodes and at the ends of edges. The mapping has no state, so rows can come in any order,
+ * and a repeated load finds its nodes. All lookups use one snapshot of each, which the first one
+ * opens. Invalid ids are left to {@link RowValidator}. Not thread-safe.
  */
 public final class ActorIds implements AutoCloseable {
     private static final String ID = "id";
@@ -35,7 +37,7 @@ public final class ActorIds implements AutoCloseable {
     private final String branch;
     private final RowMapper rows;
     private final String actor;
-    private @Nullable BranchSnapshot head;
+    private final Map<String, BranchSnapshot> heads = new LinkedHashMap<>();
 
     public ActorIds(GraphContext context, String branch, RowMapper rows, String actor) {
         this.context = context;
@@ -113,10 +115,8 @@ public final class ActorIds implements AutoCloseable {
             return raw;
         }
         Tuple key = EntityKeyCodec.encode(type.key(), parsed);
-        if (head == null) {
-            head = BranchSnapshot.open(context, new ViewAddress.Head(branch));
-        }
-        if (head.layers().has(new Ref.NodeRef(type.number(), key))) {
+        var node = new Ref.NodeRef(type.number(), key);
+        if (has(branch, node) || has(Branch.MAIN, node)) {
             return raw;
         }
         var hash =
@@ -129,10 +129,15 @@ public final class ActorIds implements AutoCloseable {
                 .toString();
     }
 
+    private boolean has(String name, Ref.NodeRef node) {
+        return heads.computeIfAbsent(
+                        name, _ -> BranchSnapshot.open(context, new ViewAddress.Head(name)))
+                .layers()
+                .has(node);
+    }
+
     @Override
     public void close() {
-        if (head != null) {
-            head.close();
-        }
+        heads.values().forEach(BranchSnapshot::close);
     }
 }

@@ -5162,7 +5162,7 @@ components:
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
         replayed: {type: boolean, description: "Whether this is the first response to a repeated request"}
         preview: {type: boolean, description: "Whether this is a preview. `commit` is then the head."}
-        diff: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The changed rows, if the request asked for them"}
+        diff: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The changed rows, if the request asked for them. After a commit it is absent, and never partial, if they are more than 100,000 or do not fit into memory: read the diff of `commit` then"}
         read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}
         schema: {type: array, items: {type: string}, description: "For a merge, a revert and its preview, what changes in the schema, including indexes and constraints"}
         queries: {type: array, items: {type: string}, description: "For a revert to an earlier state and its preview, what changes in the checks and stored queries"}

@@ -176,6 +176,31 @@ class AdmissionTest {
         }
     }
 
+    @Test
+    void committedMutationIsAcknowledgedWithoutADiffThatDoesNotFit() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            server.post(
+                    "/v1/graphs", Map.of("name", "g", "schema", SCHEMA.formatted("text: String")));
+            server.node().core().queries().limitMemory(() -> 1 << 20);
+            var rows =
+                    Stream.of(1, 2, 3, 4)
+                            .map(id ->
+                                    Map.of(
+                                            "type",
+                                            "A",
+                                            "data",
+                                            Map.of("id", id, "text", "x".repeat(500_000))))
+                            .toList();
+
+            Answer answer =
+                    server.post("/v1/graphs/g/mutate", Map.of("ops", rows, "return", "diff"));
+
+            assertThat(answer.status()).isEqualTo(200);
+            assertThat(answer.json().at("/counts/A/inserted").asInt()).isEqualTo(4);
+            assertThat(answer.json().has("diff")).isFalse();
+        }
+    }
+
     private static String apply(LiveServer server, String token, String branch, String part) {
         Answer answer =
                 server.ask(

@@ -119,6 +119,61 @@ final class NodeIdentityTest {
         assertThat(graph.column(own, IDS)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void reloadAfterADeletionKeepsTheIdOfMain(boolean isOpen) {
+        LiveGraph graph = graph(isOpen ? "" : KEYLESS);
+        load(graph, team.person(), "main", isOpen, 1);
+        String own = graph.branch(robin, "agent/a", "MATCH (e) DETACH DELETE e");
+
+        load(graph, robin, own, isOpen, 1);
+
+        assertThat(graph.column(own, IDS)).isEqualTo(graph.column("main", IDS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", KEYLESS})
+    void ruleDoesNotMergeACopyOfAPersonsPendingNode(String schema) {
+        LiveGraph graph = graph(schema);
+        graph.protect();
+        ok(
+                graph.post(
+                        team.person(),
+                        "/rules",
+                        Map.of("merges", Map.of("main", Map.of("rows", 10)))));
+        String commit =
+                ok(graph.run(
+                                team.person(),
+                                graph.branch(team.person(), "hers"),
+                                "CREATE (:Note {n: 1})"))
+                        .text("commit");
+        String own = graph.branch(robin, "agent/a");
+        ok(graph.post(robin, "/cherry-pick", Map.of("commit", commit, "on", own)));
+
+        assertThat(graph.review(robin, own).body())
+                .contains("copies a node that is pending on hers");
+        assertThat(
+                        graph.review(robin, graph.branch(robin, "agent/b", "CREATE (:Note {n: 2})"))
+                                .text("state"))
+                .isEqualTo("merged");
+    }
+
+    @Test
+    void tokenOfTheSameNameFindsItsMemoryUnderAnotherPrefix() {
+        LiveGraph graph = graph("");
+        graph.protect();
+        String narrow = team.token(Map.of("name", "finch", "right", "write", "branches", "bots/"));
+        ok(
+                graph.post(
+                        narrow,
+                        "/memory/remember",
+                        Map.of("facts", List.of(Map.of("text", "The office closes at six.")))));
+        String rotated = team.token(Map.of("name", "finch", "memory", graph.name()));
+
+        assertThat(graph.post(rotated, "/memory/recall", Map.of()).body())
+                .contains("closes at six");
+    }
+
     /** A sync always takes the bulk path, which encodes whole batches. */
     @Test
     void bulkLoadOfATableMapsIds() {
