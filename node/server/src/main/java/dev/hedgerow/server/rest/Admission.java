@@ -47,10 +47,11 @@ final class Admission {
         this.account = caller.account();
     }
 
-    Reply serve(Endpoint<?, ?> endpoint, Supplier<Reply> handler) {
-        if (EXEMPT.contains(endpoint)) {
-            return handler.get();
-        }
+    static boolean exempts(Endpoint<?, ?> endpoint) {
+        return EXEMPT.contains(endpoint);
+    }
+
+    Reply serve(Supplier<Reply> handler) {
         Reply reply = engine.queries().serve(account, handler);
         return switch (reply) {
             case Reply.Lines(var writer, var headers) ->

@@ -34,7 +34,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Authenticates requests, binds their records and passes them to the routes. The server listens
@@ -167,10 +166,11 @@ public final class RestContext {
         }
         var routed = new RouteCall(call, principal);
         Object request = bound.request(call);
-        Supplier<Reply> handler = () -> handle(route, routed, request);
-        return principal
-                .map(caller -> new Admission(core().engine(), caller).serve(endpoint, handler))
-                .orElseGet(handler);
+        if (principal.isEmpty() || Admission.exempts(endpoint)) {
+            return handle(route, routed, request);
+        }
+        return new Admission(core().engine(), principal.get())
+                .serve(() -> handle(route, routed, request));
     }
 
     private Reply handle(Route route, RouteCall routed, Object request) {
