@@ -333,14 +333,14 @@ record OpenImport(Schema schema, Map<String, String> by) {
                                 .formatted(type.declaredName()));
             }
             type.key().forEach(key -> keys.put(type.declaredName(), key.name()));
-            Optional<String> known = knownKey(type.name()).or(() -> uniqueKey(schema, type.name()));
-            if (type instanceof NodeType
-                    && known.filter(key -> !key.equals(keys.get(type.name()))).isPresent()) {
-                throw invalid(
-                        "The graph finds the nodes %s by `%s`, which is no key of the files: map a column to it, as in FILE:%<s=COLUMN, or name another key with --by"
-                                .formatted(type.name(), known.orElseThrow()));
+            if (!(type instanceof NodeType)) {
+                // Each file can suggest another key, or none, which would overwrite earlier rows.
+                Optional.ofNullable(by.get(type.name()))
+                        .or(() -> schema.importedKey(false, type.name()))
+                        .ifPresent(key -> keys.put(type.name(), key));
             }
             if (type instanceof NodeType) {
+                requireKnownKey(type.name(), keys);
                 requireNoRelationships(type.name());
             } else if (tables.tables().stream()
                     .anyMatch(table -> table.type().equals(type.name()))) {
@@ -348,7 +348,7 @@ record OpenImport(Schema schema, Map<String, String> by) {
                         note(
                                 false,
                                 type.name(),
-                                schema.importedKey(false, type.name()),
+                                Optional.ofNullable(keys.get(type.name())),
                                 sourceOf(false, type.name())));
             }
             if (type instanceof NodeType) {
@@ -361,11 +361,7 @@ record OpenImport(Schema schema, Map<String, String> by) {
             }
         }
         keys.putAll(by);
-        List<String> texts =
-                tables.inputs().stream()
-                        .filter(file -> !file.isTyped())
-                        .flatMap(file -> Stream.of(file.name(), file.path().toString()))
-                        .toList();
+        List<String> texts = textFiles(tables);
         Supplier<List<RowSource>> rows = tables.rows();
         return new Converted(
                 with(added),
@@ -377,6 +373,22 @@ record OpenImport(Schema schema, Map<String, String> by) {
                 mode,
                 Optional.of(new LoadRequest.Tables(keys, texts, Optional.empty())),
                 Optional.of(schema));
+    }
+
+    private void requireKnownKey(String label, Map<String, String> keys) {
+        Optional<String> known = knownKey(label).or(() -> uniqueKey(schema, label));
+        if (known.filter(key -> !key.equals(keys.get(label))).isPresent()) {
+            throw invalid(
+                    "The graph finds the nodes %s by `%s`, which is no key of the files: map a column to it, as in FILE:%<s=COLUMN, or name another key with --by"
+                            .formatted(label, known.orElseThrow()));
+        }
+    }
+
+    private static List<String> textFiles(Proposal tables) {
+        return tables.inputs().stream()
+                .filter(file -> !file.isTyped())
+                .flatMap(file -> Stream.of(file.name(), file.path().toString()))
+                .toList();
     }
 
     /**

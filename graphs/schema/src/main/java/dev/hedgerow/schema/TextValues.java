@@ -91,7 +91,15 @@ public final class TextValues {
      * mix.
      */
     public static final class Column {
+        private final boolean isKey;
         private @Nullable Class<?> type;
+
+        /**
+         * @param isKey whether floats stay strings, because 1.1 and 1.10 are different keys
+         */
+        public Column(boolean isKey) {
+            this.isKey = isKey;
+        }
 
         public void observe(String text) {
             if (type != String.class) {
@@ -100,7 +108,8 @@ public final class TextValues {
                         value instanceof List
                                 ? List.class
                                 : value instanceof Number ? Number.class : value.getClass();
-                type = type == null || type == own ? own : String.class;
+                boolean fits = (type == null || type == own) && !(isKey && value instanceof Double);
+                type = fits ? own : String.class;
             }
         }
 

@@ -318,8 +318,15 @@ final class RelationshipJoin {
             return KeyValue.of(Objects.requireNonNull(properties.get(property)), isUntyped);
         }
 
-        /** Rows first take the relationships that they would not change, and then any others. */
+        /**
+         * Rows take the relationships that they would not change. Among parallel ones, nothing says
+         * which an unequal row means, and it must not inherit the other properties of just any.
+         */
         private void joinAsMultisets() {
+            if (rows.size() == 1 && stored.size() == 1) {
+                update(rows.getFirst(), stored.values().iterator().next());
+                return;
+            }
             var byValues = new HashMap<List<String>, Map<String, Deque<OpenRow>>>();
             var unequal = new ArrayList<Row>();
             for (Row row : rows) {
@@ -349,10 +356,15 @@ final class RelationshipJoin {
                     update(row, equal.removeFirst());
                 }
             }
-            for (Row row : unequal) {
-                stored.values().stream()
-                        .findFirst()
-                        .ifPresentOrElse(old -> update(row, old), () -> insert(row));
+            if (unequal.isEmpty() || stored.isEmpty() || out.mode == LoadRequest.Mode.SYNC) {
+                unequal.forEach(this::insert);
+            } else {
+                out.refuse(
+                        unequal.getFirst().mention().location(),
+                        "the graph has other parallel %s with these ends, so this one can be new or changed"
+                                .formatted(type),
+                        "name their key with --by %s=PROPERTY, or replace them with --sync"
+                                .formatted(type));
             }
         }
 

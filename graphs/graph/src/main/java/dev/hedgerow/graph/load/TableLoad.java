@@ -566,11 +566,18 @@ final class TableLoad implements AutoCloseable {
                         "The relationships %s need a key of %s".formatted(batch.type(), end), end);
             }
         }
+        Optional<String> key =
+                ends.isEmpty() ? label(batch.type()).key() : keyOfType(names.getFirst());
         return new TableShape(
                 names.getFirst(),
                 ends,
                 columns,
-                Optional.of(columns.stream().map(_ -> new TextValues.Column()).toList())
+                Optional.of(
+                                columns.stream()
+                                        .map(name ->
+                                                new TextValues.Column(
+                                                        key.equals(Optional.of(name))))
+                                        .toList())
                         .filter(_ -> tables.textFiles().contains(batch.file())),
                 names.subList(0, 1),
                 false);

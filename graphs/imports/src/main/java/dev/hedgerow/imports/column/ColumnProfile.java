@@ -111,6 +111,7 @@ public final class ColumnProfile {
     private int wholeDigits;
     private final Set<String> declaredTypes = new TreeSet<>();
     private boolean hasStrings;
+    private boolean hasTypedCells;
     private boolean mustBeText;
     private boolean hasFewValues;
     private Optional<DecimalMark> fileMark = Optional.empty();
@@ -136,6 +137,7 @@ public final class ColumnProfile {
      * @param isTyped whether their file tells strings from numbers and nulls
      */
     public void add(RawVector cells, boolean isTyped) {
+        hasTypedCells |= isTyped;
         for (int row = 0; row < cells.size(); row++) {
             if (cells.isNull(row)) {
                 continue;
@@ -432,8 +434,17 @@ public final class ColumnProfile {
         return chosenType.or(this::declared).orElseGet(this::typeOfValues);
     }
 
-    /** The type as part of a key. pandas declares whole numbers as floats. */
+    /**
+     * The type as part of a key. pandas declares whole numbers as floats. Fractions in a text file
+     * are strings, because 1.1 and 1.10 are different keys.
+     */
     public String keyType() {
+        if (chosenType.isEmpty()
+                && declaredTypes.isEmpty()
+                && !hasTypedCells
+                && format().filter(WITH_POINT::contains).isPresent()) {
+            return ValueFormat.TEXT.type();
+        }
         String type = type();
         boolean fits = chosenType.isPresent() || !type.matches("F32|F64|Json|Blob|\\[.*");
         return fits ? type : format().orElse(ValueFormat.TEXT).type();

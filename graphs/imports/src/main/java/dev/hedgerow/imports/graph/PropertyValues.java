@@ -111,7 +111,7 @@ final class PropertyValues {
         }
 
         private TextValues.Column type(int column) {
-            return types.computeIfAbsent(column, _ -> new TextValues.Column());
+            return types.computeIfAbsent(column, _ -> new TextValues.Column(false));
         }
 
         /** The properties in some fields of a record. An empty field is none. */

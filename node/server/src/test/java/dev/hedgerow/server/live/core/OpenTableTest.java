@@ -188,13 +188,34 @@ final class OpenTableTest {
                         "edge=S=from,to\n1,3"));
         rows("MATCH (p:P {id: 1}) CREATE (p)-[:R]->(:Other)");
         String[] sync = {"mode=sync", "node=P=id\n1\n2", "edge=R=from,to,v\n1,2,d\n1,2,b\n1,2,a"};
-        String expected = "P +0 ~0 -1, R +0 ~1 -2, S +0 ~0 -1";
+        String expected = "P +0 ~0 -1, R +1 ~0 -3, S +0 ~0 -1";
 
         assertThat(counts(load("preview=true", sync[0], sync[1], sync[2]))).isEqualTo(expected);
         assertThat(counts(load(sync))).isEqualTo(expected);
         assertThat(counts(load(sync))).isEmpty();
         assertThat(rows("MATCH ()-[r]->() RETURN r.v ORDER BY r.v"))
                 .isEqualTo("[[\"a\"],[\"b\"],[\"d\"],[null]]");
+    }
+
+    @Test
+    void syncDoesNotPassPropertiesToAnotherParallelRelationship() {
+        ok(load("mode=sync", "node=P=id\n1\n2", "edge=R=from,to,day\n1,2,mon\n1,2,tue"));
+        rows("MATCH ()-[r]->() SET r.approved = true");
+
+        ok(load("mode=sync", "edge=P:R:P=from,to,day\n1,2,tue\n1,2,wed"));
+
+        assertThat(rows("MATCH ()-[r]->() RETURN r.day, r.approved ORDER BY r.day"))
+                .isEqualTo("[[\"tue\",true],[\"wed\",null]]");
+    }
+
+    @Test
+    void keysWithFractionsStayStrings() {
+        String[] tables = {"node=V=id,size\n1.10,1.50\n1.1,2\n2,3", "edge=R=from,to\n1.10,2"};
+        ok(load(tables));
+
+        assertThat(counts(load(tables))).isEmpty();
+        assertThat(rows("MATCH (a)-->(b) RETURN a.id, a.size, b.id"))
+                .isEqualTo("[[\"1.10\",1.5,\"2\"]]");
     }
 
     @ParameterizedTest

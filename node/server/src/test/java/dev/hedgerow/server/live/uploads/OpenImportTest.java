@@ -307,6 +307,53 @@ final class OpenImportTest {
     }
 
     @Test
+    void keysWithFractionsStayStrings() {
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        ok(update(Map.of(), "versions.csv", "id,name\n1.10,ash\n1.2,beech\n1.2.1,cedar\n"));
+
+        assertThat(counts(update(SYNC, "versions.csv", "id,name\n1.10,ash\n1.2,beech\n")))
+                .containsExactly("Version +0 ~0 -1");
+        assertThat(counts(update(Map.of(), "versions.csv", "id,name\n1.1,elm\n1.20,fir\n3,oak\n")))
+                .containsExactly("Version +3 ~0 -0");
+        assertThat(query("MATCH (v) RETURN v.id ORDER BY v.name"))
+                .isEqualTo("[['1.10'],['1.2'],['1.1'],['1.20'],['3']]");
+    }
+
+    @Test
+    void laterTablesOfRelationshipsKeepTheKeyOfTheFirst() {
+        ok(server.post("/v1/graphs", Map.of("name", graph)));
+        for (String orders :
+                List.of(
+                        "C1,P1,1,2026-01-01,1\nC1,P1,1,2026-01-02,2\nC2,P2,1,2026-01-01,3\n",
+                        "C1,P1,1,2026-02-01,4\nC2,P1,1,2026-02-01,5\nC2,P2,1,2026-02-01,6\n",
+                        "C1,P1,1,2026-03-01,7\nC1,P1,2,2026-03-02,8\nC2,P2,1,2026-02-01,9\n")) {
+            ok(
+                    update(
+                            Map.of(),
+                            "customers.csv",
+                            "customer_id,name\nC1,Ann\nC2,Bob\n",
+                            "products.csv",
+                            "product_id,name\nP1,tea\nP2,cup\n",
+                            "orders.csv",
+                            "customer_id,product_id,line,day,qty\n" + orders));
+        }
+
+        assertThat(query("MATCH ()-[o]->() RETURN o.qty ORDER BY o.qty"))
+                .isEqualTo("[[1],[2],[3],[4],[5],[7],[8],[9]]");
+    }
+
+    @Test
+    void graphFileReplacesParallelRelationshipsOnlyInASync() {
+        create(Map.of(), "a.edgelist", "a b 1\na b 2\n");
+
+        assertThat(update(Map.of(), "a.edgelist", "a b 3\n").body()).contains("--sync", "--by");
+        assertThat(counts(update(Map.of(), "a.edgelist", "a b 1\na b 2\na b 3\n")))
+                .containsExactly("EDGE +1 ~0 -0");
+        assertThat(counts(update(SYNC, "a.edgelist", "a b 2\na b 4\n")))
+                .containsExactly("EDGE +1 ~0 -2");
+    }
+
+    @Test
     void tablesChangeOnlyTheirColumns() {
         create(
                 Map.of(),
