@@ -76,7 +76,7 @@ class LocalClient(Client):
 
     def console(self, *, browser: bool = True) -> str:
         """A link that signs in to the console once. It is opened, unless ``browser`` is off."""
-        code = self._transport.json(Call("POST", path("session", "codes")))["code"]
+        code = self._transport.json(Call("POST", path("sign-in", "codes")))["code"]
         link = f"{self._node.address().urls[0]}/#code={code}"
         if browser:
             import webbrowser

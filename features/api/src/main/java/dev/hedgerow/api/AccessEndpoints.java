@@ -58,7 +58,7 @@ public interface AccessEndpoints {
      * 16 codes. It needs an access token that administers the operator's tenant.
      */
     Endpoint<NoParameters, Token.SignInCode> CREATE_SIGN_IN_CODE =
-            Endpoint.post("/v1/session/codes", NoParameters.class, Token.SignInCode.class)
+            Endpoint.post("/v1/sign-in/codes", NoParameters.class, Token.SignInCode.class)
                     .withStatus(201)
                     .withoutKey()
                     .at(Site.NODE);

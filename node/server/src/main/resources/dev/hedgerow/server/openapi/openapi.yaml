@@ -1953,7 +1953,7 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RevokedToken"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/session/codes:
+  /v1/sign-in/codes:
     post:
       tags: [Access]
       operationId: createSignInCode

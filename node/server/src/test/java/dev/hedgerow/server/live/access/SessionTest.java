@@ -138,13 +138,13 @@ class SessionTest {
                 server.post("/v1/tokens", Map.of("name", "linker", "right", "write")).text("token");
         String tenant = server.post("/v1/tenants", Map.of("name", "linkers")).text("token");
 
-        assertThat(server.ask(writer, "POST", "/v1/session/codes", null).status()).isEqualTo(403);
-        assertThat(server.ask(tenant, "POST", "/v1/session/codes", null).status()).isEqualTo(403);
+        assertThat(server.ask(writer, "POST", "/v1/sign-in/codes", null).status()).isEqualTo(403);
+        assertThat(server.ask(tenant, "POST", "/v1/sign-in/codes", null).status()).isEqualTo(403);
     }
 
     @Test
     void codeSignsInOnce() {
-        String code = server.post("/v1/session/codes", null).text("code");
+        String code = server.post("/v1/sign-in/codes", null).text("code");
 
         assertThat(read(server, session(signIn("code", code)))).isEqualTo(200);
         assertThat(signIn("code", code).body()).contains("The link was used already");

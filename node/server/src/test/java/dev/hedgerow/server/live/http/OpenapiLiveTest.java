@@ -533,7 +533,7 @@ class OpenapiLiveTest {
                     "showOwnToken", server.ask(made.text("token"), "GET", "/v1/tokens/self", null));
             var token = Map.of("token", made.text("token"));
             recorded("beginSession", server.post("/v1/session", token));
-            recorded("createSignInCode", server.post("/v1/session/codes", null));
+            recorded("createSignInCode", server.post("/v1/sign-in/codes", null));
             recorded("endSession", server.delete("/v1/session"));
             recorded("revokeToken", server.delete("/v1/tokens/" + made.text("id")));
             var key =
