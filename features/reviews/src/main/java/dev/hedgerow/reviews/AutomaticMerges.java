@@ -274,6 +274,7 @@ public final class AutomaticMerges {
         if (author.credential().memoryOnly()) {
             return List.of();
         }
+        String owner = graph.branch(merge.from()).actor();
         return Stream.iterate(
                         graph.branches(Optional.empty(), Page.Request.LIMIT_MAX),
                         page -> !page.isEmpty(),
@@ -281,9 +282,9 @@ public final class AutomaticMerges {
                                 graph.branches(
                                         Optional.of(page.getLast().name()), Page.Request.LIMIT_MAX))
                 .flatMap(List::stream)
-                .filter(branch -> !branch.actor().equals(author.actor()))
+                .filter(branch -> !branch.actor().equals(owner))
                 .map(Branch::name)
-                .filter(name -> !name.equals(merge.from()) && !name.equals(merge.into()))
+                .filter(name -> !name.equals(merge.into()))
                 .toList();
     }
 

@@ -182,6 +182,7 @@ public final class Requests {
     private static void users(Map<String, Object> bodies) {
         var credentials = Map.of("user", "made", "password", "12345678");
         bodies.put("POST /v1/sign-in", credentials);
+        bodies.put("POST /v1/sign-in/codes", "");
         bodies.put("POST /v1/users", Map.of("name", "made", "password", "12345678"));
         bodies.put("PUT /v1/users/{user}", Map.of("disabled", true));
         bodies.put("POST /v1/password", Map.of("current", "a", "password", "b"));
