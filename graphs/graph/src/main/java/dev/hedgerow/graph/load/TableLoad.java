@@ -572,15 +572,16 @@ final class TableLoad implements AutoCloseable {
                 names.getFirst(),
                 ends,
                 columns,
-                Optional.of(
-                                columns.stream()
-                                        .map(name ->
-                                                new TextValues.Column(
-                                                        key.equals(Optional.of(name))))
-                                        .toList())
+                Optional.of(textColumns(columns, key))
                         .filter(_ -> tables.textFiles().contains(batch.file())),
                 names.subList(0, 1),
                 false);
+    }
+
+    private static List<TextValues.Column> textColumns(List<String> columns, Optional<String> key) {
+        return columns.stream()
+                .map(name -> new TextValues.Column(key.equals(Optional.of(name))))
+                .toList();
     }
 
     /** The type, the label of the source, and that of the target. */
