@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Records for imports of files: the caller sends files, asks for proposals, and loads the last. */
 public final class Import {
+    /** The pattern of a dataset's name. */
+    public static final String DATASET_NAME = "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$";
+
     private Import() {}
 
     /** Which of several rows with the same key counts. */
@@ -43,28 +46,29 @@ public final class Import {
      * @param graph a graph that gets the rows
      * @param files decisions by the name of the file. Those for a ZIP archive say how its files are
      *     written
-     * @param repeated which of several rows with the same key counts
+     * @param repeated which of several rows with the same key counts. Without it, a new graph takes
+     *     the last one, and an existing graph rejects rows that differ
      * @param missing what happens to a reference without a node: it is created with its key, or the
      *     relationship is left out
      * @param on the branch of {@code graph} that gets the rows; main by default
      * @param schema a schema to use. For a new graph, what it lacks is left out. With {@code
      *     graph}, it takes the place of the graph's schema, and gets what is new in the files
-     * @param sync whether the load deletes the rows that the files lack, in the types that they
-     *     have
+     * @param sync whether the load deletes the rows that this dataset has created and that its
+     *     files now lack, in the tables that are sent
      * @param nulls words that mean null in every column, also in strings
      * @param decimalMark for numbers such as 1.605 that can be read both ways; by default, other
      *     values must show it
      * @param sent the number of files that the caller has sent. If the server has another number,
      *     as after a failover, the request fails with {@code not_found}
      * @param by for an open graph, the property that identifies the nodes of a label, or parallel
-     *     relationships of a type. The graph remembers it
-     * @param source for files that describe a graph, the name under which the graph remembers their
-     *     labels and types for a later sync; by default that of the first file or archive
+     *     relationships of a type. The dataset remembers it
+     * @param dataset names the series of imports to which the files belong. It stores their
+     *     mapping, and the values last read from them as the base of the next merge
      */
     public record ImportChoices(
             Optional<String> graph,
             Optional<Map<String, FileChoice>> files,
-            @Constraint(byDefault = "LAST") Optional<RepeatedKey> repeated,
+            Optional<RepeatedKey> repeated,
             @Constraint(byDefault = "CREATE") Optional<MissingNode> missing,
             Optional<String> on,
             Optional<String> schema,
@@ -73,7 +77,7 @@ public final class Import {
             Optional<DecimalMark> decimalMark,
             Optional<Integer> sent,
             Optional<Map<String, String>> by,
-            @Constraint(min = 1, max = 255) Optional<String> source) {}
+            @Constraint(pattern = DATASET_NAME, byDefault = "default") Optional<String> dataset) {}
 
     /**
      * Decisions about a file.
@@ -159,21 +163,54 @@ public final class Import {
      *
      * @param on a branch that gets the rows directly. If the proposal was for it, its schema gets
      *     what that needs
-     * @param preview with {@code on}: whether the server only reports the changes, and keeps the
-     *     files
+     * @param preview whether the server only reports the changes, and keeps the files
+     * @param overwrite whether the files replace all manual edits of their rows, and the dataset
+     *     takes ownership of these rows
+     * @param policy resolves the conflicts that {@code resolutions} does not name: {@code ours}
+     *     keeps the graph's side, and {@code theirs} takes that of the files
+     * @param resolutions for single conflicts, as in a merge
      */
     public record LoadImport(
             String graph,
             @Constraint(byDefault = "false") Optional<Boolean> create,
             @Constraint(max = 4096) Optional<String> message,
             Optional<String> on,
-            @Constraint(byDefault = "false") Optional<Boolean> preview) {}
+            @Constraint(byDefault = "false") Optional<Boolean> preview,
+            @Constraint(byDefault = "false") Optional<Boolean> overwrite,
+            @Constraint(oneOf = {"manual", "ours", "theirs"}) Optional<String> policy,
+            Optional<List<History.Resolution>> resolutions) {}
 
     /**
      * The result of a load, with the id of the review that it opened.
      *
-     * @param review the id of the review; absent for a new graph, with {@code on}, and if no row
-     *     differs
+     * @param review the id of the review; absent for a new graph, with {@code on}, and if the
+     *     import changes nothing
+     * @param keptEdits the number of the files' rows that stay corrected or deleted in the graph
+     * @param overwrittenEdits the number of rows whose manual edits the files replace
+     * @param changesDataset whether the mapping or the baseline changes, which needs a commit even
+     *     if no row does
      */
-    public record LoadedImport(WriteResult written, Optional<String> review) {}
+    public record LoadedImport(
+            WriteResult written,
+            Optional<String> review,
+            long keptEdits,
+            long overwrittenEdits,
+            boolean changesDataset) {}
+
+    /** All datasets of a branch, ordered by name. Imports create at most 100. */
+    public record Datasets(String graph, List<Dataset> datasets) {}
+
+    /** A named series of imports. */
+    public record Dataset(String name, List<DatasetTable> tables) {}
+
+    /**
+     * The mapping of one table.
+     *
+     * @param name a type or label; empty for the entry that lists the graph files
+     * @param key the properties that identify a node, or a relationship among those with the same
+     *     ends
+     * @param files the names of the files from which it was imported, at most 1,001
+     */
+    public record DatasetTable(
+            String name, boolean ofNodes, List<String> key, List<String> files) {}
 }

@@ -45,8 +45,8 @@ public interface ImportEndpoints {
      * Proposes types, keys and relationships for the files. The request has decisions that take the
      * place of what the server would find. With {@code graph}, the rows are for a graph that
      * exists, and its schema gets what is new in them. Files that describe a graph, such as GML or
-     * a Cypher script, become a new open graph or update one, and have no decisions but {@code by}
-     * and {@code sync}. Its last event is called {@code proposal}.
+     * a Cypher script, become a new open graph or update one, and have no decisions but {@code
+     * dataset}, {@code by} and {@code sync}. Its last event is called {@code proposal}.
      */
     Endpoint<ProposeImportRequest, Object> PROPOSE_IMPORT =
             Endpoint.post("/v1/imports/{import}/proposal", ProposeImportRequest.class, Object.class)
@@ -72,7 +72,9 @@ public interface ImportEndpoints {
      * branch of the graph, with a review for its merge into {@code main}. After a failure, and when
      * the import is deleted meanwhile, there is neither the graph nor the branch. A repeated
      * request gets the first response, and one for another graph or branch fails with {@code
-     * wrong_state}.
+     * wrong_state}. An import into an existing graph is a three-way merge of the dataset's previous
+     * files, the new files and the graph. With unresolved conflicts, it and its preview fail with
+     * {@code merge_conflict}, list them in {@code conflicts}, and keep the files.
      */
     Endpoint<LoadImportRequest, Import.LoadedImport> LOAD_IMPORT =
             Endpoint.post(
@@ -121,4 +123,35 @@ public interface ImportEndpoints {
     record OfImport(
             @JsonProperty("import") @Constraint(pattern = "^[A-Za-z0-9-]{1,64}$") String id,
             Optional<String> graph) {}
+
+    /** Lists the datasets of a branch, with the keys and file names of their tables. */
+    Endpoint<ListDatasetsRequest, Import.Datasets> LIST_DATASETS =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/datasets",
+                    ListDatasetsRequest.class,
+                    Import.Datasets.class);
+
+    /**
+     * The request of {@link #LIST_DATASETS}.
+     *
+     * @param on the branch; main by default
+     */
+    record ListDatasetsRequest(String graph, Optional<String> on) {}
+
+    /**
+     * Deletes the mapping and the baseline of a dataset, as one commit. Its nodes and relationships
+     * stay, and the next import under its name is a first import.
+     */
+    Endpoint<DeleteDatasetRequest, WriteResult> DELETE_DATASET =
+            Endpoint.delete(
+                    "/v1/graphs/{graph}/datasets/{dataset}",
+                    DeleteDatasetRequest.class,
+                    WriteResult.class);
+
+    /**
+     * The request of {@link #DELETE_DATASET}.
+     *
+     * @param on the branch; main by default
+     */
+    record DeleteDatasetRequest(String graph, String dataset, Optional<String> on) {}
 }

@@ -100,6 +100,7 @@ public record Review(
      *     indexes it changes
      * @param objection why the protection of {@code into} does not let the caller merge
      * @param schema how the merge changes the schema
+     * @param datasets how the merge changes what later imports do, one sentence for each change
      * @param brokenQueries names of the graph's queries that run now, and would fail after the
      *     merge
      * @param otherBranches the first 100 branches besides {@code from}, live or deleted, whose
@@ -122,6 +123,7 @@ public record Review(
             List<String> changedChecks,
             Optional<String> objection,
             List<SchemaChange> schema,
+            List<String> datasets,
             List<String> brokenQueries,
             List<String> otherBranches,
             int otherBranchCount,
