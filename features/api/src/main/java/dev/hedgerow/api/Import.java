@@ -133,7 +133,7 @@ public final class Import {
      * @param refersTo the type or file whose keys the column has, {@code Type.column} for another
      *     unique column, or empty for none. A new name with a capital letter makes nodes of the
      *     values. Brackets, as in {@code [Person]}, split each string at a bar, a semicolon or a
-     *     comma
+     *     comma. The column {@code a+b} refers to a composite key, in the order of that key
      */
     public record ColumnChoice(
             Optional<String> name,

@@ -7,6 +7,7 @@ import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.Utf8Literals;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.CompositeKey;
 import dev.hedgerow.imports.column.NonFinite;
 import dev.hedgerow.imports.column.NumberDoubt;
 import dev.hedgerow.imports.column.ShapeProfile;
@@ -17,6 +18,7 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.ValueType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -53,6 +55,9 @@ final class CellValue {
     /** Whether the load parses the texts. */
     private final boolean isOpaque;
 
+    /** The converters of the parts of a composite reference; otherwise empty. */
+    private final List<CellValue> parts = new ArrayList<>();
+
     /**
      * @param isKey whether the values identify something. Then a cell that does not fit becomes
      *     null.
@@ -84,6 +89,15 @@ final class CellValue {
                 apparent == ValueFormat.REAL
                         || (apparent == ValueFormat.DECIMAL && type == ValueType.Scalar.F64);
         isOpaque = !isKey && format == ValueFormat.JSON && !column.isDeclaredJson();
+    }
+
+    /** Converts the cells of a reference to the values that identify its targets. */
+    static CellValue ofReference(TableLayout.End end) {
+        var values = new CellValue(end.property(), end.column(), true);
+        if (end.column().isComposite()) {
+            end.forEachPart((key, part) -> values.parts.add(new CellValue(key, part, true)));
+        }
+        return values;
     }
 
     Property property() {
@@ -250,6 +264,17 @@ final class CellValue {
 
     /** The value of a key. In CSV, the spaces around it are padding, and the proposal says so. */
     private @Nullable Object key(@Nullable Object cell) {
+        if (cell instanceof CompositeKey composite) {
+            var keys = new ArrayList<Object>();
+            for (CellValue part : parts) {
+                Object key = part.key(composite.parts().get(keys.size()));
+                if (key == null) {
+                    return null;
+                }
+                keys.add(key);
+            }
+            return new CompositeKey(keys);
+        }
         Object value = of(cell);
         if (property.type() == ValueType.Scalar.I64) {
             return value instanceof Long ? value : null;

@@ -6,6 +6,7 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.CompositeKey;
 import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.schema.EdgeType;
@@ -58,7 +59,7 @@ final class CurrentGraph {
     }
 
     /**
-     * Adds the nodes of some types, whose key is one property, to the hashes of their keys.
+     * Adds the nodes of some types to the hashes of their keys.
      *
      * @param synced the types whose nodes with only a key are left out, so that a reference creates
      *     them again
@@ -88,7 +89,7 @@ final class CurrentGraph {
     }
 
     private static long hash(NodeType type, Row.NodeRow node) {
-        return Cells.hash(key(type.key(), node.values()).getFirst());
+        return Cells.hash(new CompositeKey(key(type.key(), node.values())));
     }
 
     /** Whether the node is what a reference would have created. */
@@ -116,7 +117,7 @@ final class CurrentGraph {
     void readReferenced(
             Map<NodeType, LongPredicate> written,
             Set<String> replaced,
-            BiConsumer<NodeType, String> consumer) {
+            BiConsumer<NodeType, List<Object>> consumer) {
         var lacking = new HashMap<String, LongSet>();
         readNodes(
                 written.keySet(),
@@ -134,11 +135,11 @@ final class CurrentGraph {
         BiConsumer<NodeType, List<Object>> end =
                 (type, key) -> {
                     LongSet nodes = lacking.get(type.name());
-                    String text = key.getFirst().toString();
+                    var whole = new CompositeKey(key);
                     if (nodes != null
-                            && nodes.contains(Cells.hash(text))
-                            && passed.add(Hash.of(List.of(type.name(), text)))) {
-                        consumer.accept(type, text);
+                            && nodes.contains(Cells.hash(whole))
+                            && passed.add(Hash.of(List.of(type.name(), whole)))) {
+                        consumer.accept(type, key);
                     }
                 };
         read(row -> {

@@ -55,7 +55,7 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
         }
         List<ColumnProfile> chosen =
                 table.choice().ends().stream()
-                        .map(name -> table.column(name).orElseThrow())
+                        .map(name -> table.referring(name).orElseThrow())
                         .toList();
         if (!chosen.isEmpty()) {
             return Optional.of(new EdgeEnds(chosen.getFirst(), chosen.getLast()));
@@ -176,7 +176,9 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
     static List<TableDraft> complete(
             List<TableDraft> drafts, List<TableDraft> known, Set<String> taken) {
         Optional<TableDraft> existing =
-                known.stream().filter(each -> each.type.equals(NODE)).findFirst();
+                known.stream()
+                        .filter(each -> each.type.equals(NODE) && each.key.size() == 1)
+                        .findFirst();
         var names = new HashSet<>(taken);
         drafts.forEach(each -> names.add(each.type));
         String name = NODE;

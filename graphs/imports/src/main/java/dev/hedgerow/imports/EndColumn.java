@@ -46,7 +46,7 @@ final class EndColumn {
     EndColumn(TableLayout layout, End end, Targets targets, RowProblems problems) {
         this.layout = layout;
         this.end = end;
-        this.values = new CellValue(end.property(), end.column(), true);
+        this.values = CellValue.ofReference(end);
         this.targets = targets;
         this.problems = problems;
     }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -41,8 +42,13 @@ final class ReferenceSearch {
     /** A column with fewer different values is a flag, unless its name says otherwise. */
     private static final int VALUES_MIN = 3;
 
+    /** Integers up to this, or up to twice the rows of a table, match its keys by chance. */
+    private static final int SMALL_MAX = 100;
+
     /** Why a column may refer to a table, the weakest reason first. */
     private enum Evidence {
+        /** No name points to the table. It is offered only if most values are large integers. */
+        NUMBERS,
         /** The reference is only offered. */
         HINT,
         /** The values are strings, and keys of the same table. */
@@ -109,9 +115,11 @@ final class ReferenceSearch {
 
     private void search(TableDraft draft) {
         TableChoice choice = draft.profile.choice();
+        addComposites(draft);
         List<Candidate> candidates = new ArrayList<>();
         for (ColumnProfile column : draft.profile.columns()) {
             if (!choice.isDeclared()
+                    && !draft.isReference(column.name())
                     && !choice.references().containsKey(column.name())
                     && (choice.ends().isEmpty() || draft.isEnd(column.name()))) {
                 for (TableDraft target : targets) {
@@ -153,6 +161,20 @@ final class ReferenceSearch {
                 draft.references.add(chosen(draft, column, chosen));
             }
         }
+        List<ColumnProfile> order = draft.profile.columns();
+        draft.references.sort(
+                Comparator.comparing(r -> order.indexOf(r.column().parts().getLast())));
+    }
+
+    private void addComposites(TableDraft draft) {
+        new TreeMap<>(draft.profile.choice().references())
+                .forEach((name, target) ->
+                        draft.profile
+                                .referring(name)
+                                .filter(each ->
+                                        each.isComposite() && !target.equals(TableColumn.NONE))
+                                .ifPresent(
+                                        each -> draft.references.add(chosen(draft, each, target))));
     }
 
     /** Looks up the values of the candidates' columns among their keys. */
@@ -209,7 +231,7 @@ final class ReferenceSearch {
                     ranked.stream()
                             .filter(c ->
                                     c.similarity() == ranked.getFirst().similarity()
-                                            || c.evidence != Evidence.HINT)
+                                            || c.evidence.compareTo(Evidence.HINT) > 0)
                             .map(c -> c.target.type + c.by.map("."::concat).orElse(""))
                             .distinct()
                             .toList();
@@ -226,7 +248,7 @@ final class ReferenceSearch {
     private static boolean isClear(List<Candidate> ranked) {
         Candidate best = ranked.getFirst();
         return switch (best.evidence) {
-            case HINT -> false;
+            case NUMBERS, HINT -> false;
             case OWN_VALUES, VALUES, END ->
                     (best.evidence == Evidence.END || best.seen.size() >= VALUES_MIN)
                             && ranked.stream()
@@ -243,14 +265,18 @@ final class ReferenceSearch {
     }
 
     private Reference chosen(TableDraft draft, ColumnProfile column, TableColumn chosen) {
-        List<TableDraft> nodes = targets.stream().filter(ReferenceSearch::canBeTarget).toList();
+        // Composite keys are inferred later, so TableLayout checks that the columns fit them.
+        List<TableDraft> nodes =
+                targets.stream().filter(each -> column.isComposite() || canBeTarget(each)).toList();
         List<TableDraft> found = chosen.among(nodes, TableDraft::names);
         if (found.stream().map(each -> each.type).distinct().count() != 1) {
             throw invalid(
                     draft.profile,
                     column.name(),
                     chosen,
-                    "name one of the types with a key of one column, %s, or a new type with a capital letter"
+                    (column.isComposite()
+                                    ? "name one of the types %s"
+                                    : "name one of the types with a key of one column, %s, or a new type with a capital letter. For a composite key, join the columns as in a+b")
                             .formatted(nodes.stream().map(each -> each.type).distinct().toList()));
         }
         TableDraft target = found.getLast();
@@ -360,7 +386,8 @@ final class ReferenceSearch {
         if (isText(column) && isText(key)) {
             return Optional.of(draft == target ? Evidence.OWN_VALUES : Evidence.VALUES);
         }
-        return Optional.of(Evidence.HINT)
+        boolean isSuggested = isNamed || ReferenceNames.suggests(name, type, key.name());
+        return Optional.of(isSuggested ? Evidence.HINT : Evidence.NUMBERS)
                 .filter(_ ->
                         (isId && (draft != target || ReferenceNames.similarity(name, type) > 0))
                                 || (isNamed && !name.endsWith("s"))
@@ -431,6 +458,9 @@ final class ReferenceSearch {
         /** The values that repeat the key of their own row. */
         private long copies;
 
+        /** The values that are too large to match by chance. */
+        private long large;
+
         Candidate(ColumnProfile column, TableDraft target, ColumnProfile key, Evidence evidence) {
             this.column = column;
             this.target = target;
@@ -440,8 +470,10 @@ final class ReferenceSearch {
         }
 
         void add(RawVector cells, long[] hashes) {
+            long small = Math.max(SMALL_MAX, 2 * target.profile.rows());
             keys.prefetch(hashes);
             for (int row = 0; row < hashes.length; row++) {
+                large += evidence == Evidence.NUMBERS && Cells.integer(cells, row) > small ? 1 : 0;
                 if (CellValue.isOneReference(column, cells, row)) {
                     values += matches(hashes[row]) || !Cells.isNullWord(cells, row) ? 1 : 0;
                 } else {
@@ -497,6 +529,7 @@ final class ReferenceSearch {
                             : SHARE_WITHOUT_NAME;
             return reference().share() >= min
                     && (evidence.isName() || seen.size() > 1)
+                    && (evidence != Evidence.NUMBERS || 2 * large > values)
                     && !isCopy(draft);
         }
 

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts tables to batches of nodes and edges. It reads the keys of all tables first, to know
@@ -129,7 +130,8 @@ final class RowConversion {
             if (options.sync()
                     && current.isPresent()
                     && layout.type() instanceof NodeType type
-                    && type.key().size() == 1) {
+                    && !type.key().isEmpty()
+                    && !layout.isKeyedBy(ColumnNames.SOURCE_FILE)) {
                 types.add(type);
             }
         }
@@ -163,9 +165,14 @@ final class RowConversion {
                                             .filter(each -> each.type().equals(type))
                                             .findFirst()
                                             .orElseThrow();
-                            String property = type.key().getFirst().name();
+                            var values = new LinkedHashMap<String, @Nullable Object>();
+                            type.key()
+                                    .forEach(p ->
+                                            values.put(
+                                                    p.name(), key.get(values.size()).toString()));
+                            String property = String.join("+", values.keySet());
                             problems.of(RowProblem.Kind.KEPT_NODE, layout, property, type.name())
-                                    .add(() -> key);
+                                    .add(() -> key.size() == 1 ? key.getFirst() : key);
                             output.accept(
                                     new Row.NodeRow(
                                             new SourceLocation(layout.table().name(), 0),
@@ -173,7 +180,7 @@ final class RowConversion {
                                             type.name(),
                                             Optional.empty(),
                                             Optional.empty(),
-                                            Map.of(property, key)));
+                                            values));
                         });
     }
 

@@ -125,18 +125,18 @@ final class SchemaExtension {
                 String column = reference.getKey();
                 InputFile.TableColumn chosen = reference.getValue();
                 if (layout.isEdge()
-                        || layout.table().column(column).isEmpty()
+                        || layout.table().referring(column).isEmpty()
                         || chosen.equals(InputFile.TableColumn.NONE)
                         || layout.endOf(column).isPresent()) {
                     continue;
                 }
                 List<NodeType> found = TableLayout.targets(extended, chosen);
-                if (found.size() != 1 || found.getFirst().key().size() != 1) {
+                if (found.size() != 1 || found.getFirst().key().isEmpty()) {
                     throw ReferenceSearch.invalid(
                             layout.table(),
                             column,
                             chosen,
-                            "name one node type with a key of one property, or a new type with a capital letter");
+                            "name one node type with a key, or a new type with a capital letter");
                 }
                 NodeType target = found.getFirst();
                 Optional<String> by =
@@ -152,7 +152,7 @@ final class SchemaExtension {
                                 layout.type().name(),
                                 target.name(),
                                 ColumnNames.reference(
-                                        layout.table().column(column).orElseThrow(), by),
+                                        layout.table().referring(column).orElseThrow(), by),
                                 used));
             }
         }
@@ -162,6 +162,14 @@ final class SchemaExtension {
     private String added(
             List<TableProfile> unknown, List<TableLayout> layouts, CurrentGraph current) {
         List<TableDraft> known = new ArrayList<>(current.tables());
+        for (NodeType type : schema.nodes()) {
+            if (type.key().size() > 1) {
+                // Composite references are never guessed, so the values are not needed.
+                var draft = new TableDraft(TableProfile.known(type.name(), new ColumnProfile("")));
+                draft.key = type.key().stream().map(Property::name).toList();
+                known.add(draft);
+            }
+        }
         for (TableLayout layout : layouts) {
             if (!layout.isEdge() && layout.type().key().size() == 1) {
                 Optional.ofNullable(layout.properties().get(layout.type().key().getFirst()))

@@ -5,6 +5,7 @@ import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.schema.Schemas;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +53,7 @@ final class SchemaText {
                                                 : ColumnNames.file(file(draft))));
         text.append("\nnode %s%s {%n".formatted(Schemas.quoted(draft.type), file));
         // the edge has the value of a reference, unless the key needs it
-        properties(draft, name -> draft.isReference(name) && !draft.key.contains(name));
+        properties(draft, name -> draft.isWholeReference(name) && !draft.key.contains(name));
         text.append("}\n");
     }
 
@@ -100,7 +101,7 @@ final class SchemaText {
             TableProfile table, String from, String to, String described, Set<String> taken) {
         String column = ColumnNames.partsOf(described, table).getFirst();
         String chosen = table.choice().edges().getOrDefault(column, "");
-        String name = chosen.isEmpty() ? ReferenceNames.edge(column) : chosen;
+        String name = chosen.isEmpty() ? ReferenceNames.edge(role(table, column, to)) : chosen;
         for (int i = 1; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
             name = from + ReferenceNames.role(column) + (i == 1 ? "" : i);
         }
@@ -110,6 +111,15 @@ final class SchemaText {
                         Schemas.quoted(from),
                         Schemas.quoted(to),
                         quoted(ColumnNames.column(described)));
+    }
+
+    /** A composite reference is named after its target, unless another one shares that. */
+    private static String role(TableProfile table, String column, String target) {
+        List<ColumnProfile> parts = table.referring(column).orElseThrow().parts();
+        var chosen = table.choice().references();
+        return parts.size() > 1 && Collections.frequency(chosen.values(), chosen.get(column)) == 1
+                ? target
+                : parts.getLast().name();
     }
 
     private void properties(TableDraft draft, Predicate<String> isLeftOut) {

@@ -11,6 +11,7 @@ import dev.hedgerow.imports.batch.BatchReader;
 import dev.hedgerow.imports.batch.BatchWriter;
 import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.CompositeKey;
 import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongMap;
 import dev.hedgerow.imports.column.LongSet;
@@ -105,11 +106,13 @@ final class TableConversion {
                         problems.addTrimmed(layout, property, column);
                     }
                 });
-        layout.ends().forEach(end -> problems.addTrimmed(layout, end.property(), end.column()));
+        layout.ends()
+                .forEach(end ->
+                        end.forEachPart((key, part) -> problems.addTrimmed(layout, key, part)));
         layout.properties()
                 .forEach((property, column) -> problems.addDoubt(layout, property, column));
         layout.properties().forEach(this::findGuess);
-        layout.ends().forEach(end -> findGuess(end.property(), end.column()));
+        layout.ends().forEach(end -> end.forEachPart(this::findGuess));
         List<String> columns =
                 Stream.concat(properties.stream(), ends.stream().map(EndColumn::values))
                         .map(each -> each.column().name())
@@ -192,6 +195,15 @@ final class TableConversion {
 
         boolean resolve(int at) {
             return column.resolve(keys, at, hashes[at], created);
+        }
+
+        /** The selected keys, with one vector per key property. */
+        List<RawVector> select(BitSet selected) {
+            RawVector all = Cells.select(keys, selected);
+            int parts = column.end().column().parts().size();
+            return parts == 1
+                    ? List.of(all)
+                    : IntStream.range(0, parts).mapToObj(i -> CompositeKey.part(all, i)).toList();
         }
 
         /** For each selected value, its row. */
@@ -331,7 +343,7 @@ final class TableConversion {
                         .expect(
                                 (EdgeType) layout.type(),
                                 key.subList(2, key.size()),
-                                key.subList(0, 2));
+                                CompositeKey.flattened(key.subList(0, 2)));
             }
             return hasFrom && hasTo;
         }
@@ -382,7 +394,7 @@ final class TableConversion {
                 if (each.kept.get(at)) {
                     var nodes = new ArrayList<>(key);
                     nodes.add(Cells.value(each.keys, at));
-                    graph.expect(type, key, nodes);
+                    graph.expect(type, key, CompositeKey.flattened(nodes));
                 }
             }
         }
@@ -390,19 +402,13 @@ final class TableConversion {
         private void write() {
             var selected = new LinkedHashMap<>(values);
             selected.replaceAll((_, vector) -> Cells.select(vector, kept));
-            List<RawVector> nodes =
-                    layout.isEdge()
-                            ? references.stream()
-                                    .map(each -> Cells.select(each.keys, kept))
-                                    .toList()
-                            : List.of();
-            int half = nodes.size() / 2;
+
             write(
                     layout.type(),
                     kept.stream().toArray(),
                     selected,
-                    nodes.subList(0, half),
-                    nodes.subList(half, nodes.size()));
+                    layout.isEdge() ? references.getFirst().select(kept) : List.of(),
+                    layout.isEdge() ? references.getLast().select(kept) : List.of());
             for (References each : references) {
                 TableLayout.End end = each.column.end();
                 if (!layout.isEdge()) {
@@ -412,16 +418,12 @@ final class TableConversion {
                             rows,
                             Map.of(),
                             keys.parts().stream().map(part -> gathered(part, rows)).toList(),
-                            List.of(Cells.select(each.keys, each.kept)));
+                            each.select(each.kept));
                 }
-                write(
-                        end.target(),
-                        each.rows(each.created),
-                        Map.of(
-                                end.target().key().getFirst().name(),
-                                Cells.select(each.keys, each.created)),
-                        List.of(),
-                        List.of());
+                var key = new LinkedHashMap<String, RawVector>();
+                Iterator<RawVector> parts = each.select(each.created).iterator();
+                end.target().key().forEach(property -> key.put(property.name(), parts.next()));
+                write(end.target(), each.rows(each.created), key, List.of(), List.of());
             }
         }
 

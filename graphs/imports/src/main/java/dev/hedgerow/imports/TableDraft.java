@@ -95,6 +95,10 @@ final class TableDraft {
 
         /** Whether each row of the table has a value that can be a key of the target. */
         boolean isComplete(long rows) {
+            if (column.isComposite()) {
+                return column.parts().stream()
+                        .allMatch(part -> part.values() == rows && part.nullWords().isEmpty());
+            }
             boolean fits =
                     target.profile
                             .column(by.orElseGet(target.key::getFirst))
@@ -138,7 +142,15 @@ final class TableDraft {
                                 .noneMatch(NAMES::contains));
     }
 
+    /** Whether a column is a reference, or part of a composite one. */
     boolean isReference(String column) {
+        return isWholeReference(column)
+                || references.stream()
+                        .flatMap(r -> r.column().parts().stream())
+                        .anyMatch(part -> part.name().equals(column));
+    }
+
+    boolean isWholeReference(String column) {
         return references.stream().anyMatch(r -> r.column().name().equals(column));
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +47,13 @@ final class TableLayout {
         /** The property of the target whose values the column has. */
         Property property() {
             return by.orElse(target.key().getFirst());
+        }
+
+        /** Passes each column of the file with the property of the target that it matches. */
+        void forEachPart(BiConsumer<Property, ColumnProfile> consumer) {
+            for (int i = 0; i < column.parts().size(); i++) {
+                consumer.accept(by.orElse(target.key().get(i)), column.parts().get(i));
+            }
         }
     }
 
@@ -242,11 +250,11 @@ final class TableLayout {
             }
             case NodeType node ->
                     schema.edges().stream()
-                            .filter(edge -> edge.from().equals(node) && edge.to().key().size() == 1)
+                            .filter(edge -> edge.from().equals(node))
                             .forEach(edge ->
                                     ColumnNames.columnOf(edge.description())
                                             .filter(text ->
-                                                    table.column(
+                                                    table.referring(
                                                                     ColumnNames.partsOf(text, table)
                                                                             .getFirst())
                                                             .isPresent())
@@ -282,12 +290,7 @@ final class TableLayout {
                                                                         edge.name(),
                                                                         name,
                                                                         target.name()))));
-        if (target.key().size() != 1) {
-            throw HedgerowException.of(
-                    Failure.SCHEMA_INVALID,
-                    "An import cannot refer to %s, whose key is not one property: use 'hedgerow load'"
-                            .formatted(target.name()));
-        }
+        table.referring(column).ifPresent(found -> checkKey(found, target, by));
         ColumnNames.separatorOf(described)
                 .ifPresent(separator ->
                         table.column(column)
@@ -302,7 +305,7 @@ final class TableLayout {
         return new End(
                 edge,
                 target,
-                table.column(column)
+                table.referring(column)
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.SCHEMA_INVALID,
@@ -315,6 +318,27 @@ final class TableLayout {
                                                         ColumnNames.ends(
                                                                 "FILE", "COLUMN", "COLUMN")))),
                 by);
+    }
+
+    /** Fails unless a reference has one column per key property, in the order of the key. */
+    private void checkKey(ColumnProfile column, NodeType target, Optional<Property> by) {
+        List<String> key = target.key().stream().map(Property::name).toList();
+        List<String> parts =
+                column.parts().stream().map(part -> WordNames.property(part.name())).toList();
+        boolean isMisplaced =
+                parts.stream()
+                        .anyMatch(part ->
+                                key.contains(part) && key.indexOf(part) != parts.indexOf(part));
+        boolean isNumbered =
+                key.contains(ColumnNames.ROW_NUMBER) && !parts.contains(ColumnNames.ROW_NUMBER);
+        if (parts.size() != key.size()
+                || isMisplaced
+                || (column.isComposite() && (isNumbered || by.isPresent()))) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "A reference from %s to %s must match its key %s in that order, got '%s': join the columns as in a+b, or choose another key with --key"
+                            .formatted(table.name(), target.name(), key, column.name()));
+        }
     }
 
     TableProfile table() {
@@ -350,7 +374,8 @@ final class TableLayout {
     List<ColumnProfile> leftOut() {
         return table.columns().stream()
                 .filter(column -> !properties.containsValue(column))
-                .filter(column -> ends.stream().noneMatch(end -> end.column() == column))
+                .filter(column ->
+                        ends.stream().noneMatch(end -> end.column().parts().contains(column)))
                 .toList();
     }
 
@@ -407,7 +432,7 @@ final class TableLayout {
         }
         choice.references()
                 .forEach((column, chosen) -> {
-                    if (table.column(column).isEmpty()) {
+                    if (table.referring(column).isEmpty()) {
                         throw ReferenceSearch.invalid(
                                 table,
                                 column,
@@ -427,7 +452,13 @@ final class TableLayout {
         if (choice.isNode() ? isEdge() : !(choice.ends().isEmpty() || choice.ends().equals(own))) {
             throw contradiction(isEdge() ? "edges between " + own : "nodes", isStored);
         }
-        var key = new HashSet<>(own);
+        List<String> parts =
+                ends.stream()
+                        .filter(_ -> isEdge())
+                        .flatMap(end -> end.column().parts().stream())
+                        .map(ColumnProfile::name)
+                        .toList();
+        var key = new HashSet<>(parts);
         type.key()
                 .forEach(each ->
                         key.add(
@@ -436,7 +467,7 @@ final class TableLayout {
                                         .orElse(each.name())));
         if (!choice.key().isEmpty()
                 && !key.equals(
-                        Stream.concat(own.stream(), choice.key().stream())
+                        Stream.concat(parts.stream(), choice.key().stream())
                                 .collect(Collectors.toSet()))) {
             throw contradiction(
                     "the key " + type.key().stream().map(Property::name).toList(), isStored);

@@ -4,6 +4,7 @@ import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.column.ColumnProfile;
+import dev.hedgerow.imports.column.CompositeKey;
 import dev.hedgerow.imports.column.DecimalMark;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
@@ -13,6 +14,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +62,7 @@ final class TableProfile {
     private final List<Spool> spools;
     private final List<InputFile> files;
     private final Map<String, ColumnProfile> columns;
+    private final Map<String, ColumnProfile> composites = new HashMap<>();
     private final long rows;
     private String shortType;
 
@@ -196,16 +199,32 @@ final class TableProfile {
         return files.isEmpty() ? TableChoice.NONE : files.getFirst().choice();
     }
 
-    /** Fails unless the chosen key and ends are columns with values. */
+    /** Fails unless the chosen key and ends are columns with values, or composite references. */
     void checkChoice() {
         TableChoice choice = choice();
+        choice.references()
+                .forEach((name, target) -> {
+                    if ((target.isList() || target.column().isPresent())
+                            && referring(name).filter(ColumnProfile::isComposite).isPresent()) {
+                        throw ReferenceSearch.invalid(
+                                this,
+                                name,
+                                target,
+                                "a composite reference must name only a file or type, got "
+                                        + target.text());
+                    }
+                });
         List<String> names =
                 columns().stream()
                         .filter(each -> each.format().isPresent())
                         .map(ColumnProfile::name)
                         .toList();
         for (String name : Stream.concat(choice.key().stream(), choice.ends().stream()).toList()) {
-            if (!names.contains(name) && rows > 0 && !choice.isDeclared()) {
+            boolean isCompositeEnd =
+                    !choice.key().contains(name)
+                            && choice.references().containsKey(name)
+                            && referring(name).filter(ColumnProfile::isComposite).isPresent();
+            if (!names.contains(name) && !isCompositeEnd && rows > 0 && !choice.isDeclared()) {
                 throw HedgerowException.of(
                         Failure.INVALID_REQUEST,
                         "%s has no column '%s' with values for its key or its ends: choose among %s"
@@ -237,8 +256,29 @@ final class TableProfile {
 
     /** Like {@link #read} while the consumer returns true. Returns whether it always has. */
     boolean readWhile(String step, Collection<String> names, Predicate<RowBatch> consumer) {
-        Optional<Set<String>> wanted = Optional.of(new LinkedHashSet<>(names));
-        return spools.stream().allMatch(spool -> spool.read(step, wanted, consumer));
+        Set<String> wanted = new LinkedHashSet<>(names);
+        List<ColumnProfile> joined =
+                wanted.stream().filter(composites::containsKey).map(composites::get).toList();
+        joined.forEach(each -> each.parts().forEach(part -> wanted.add(part.name())));
+        Predicate<RowBatch> reader =
+                joined.isEmpty() ? consumer : batch -> consumer.test(withComposites(batch, joined));
+        return spools.stream().allMatch(spool -> spool.read(step, Optional.of(wanted), reader));
+    }
+
+    private static RowBatch withComposites(RowBatch batch, List<ColumnProfile> joined) {
+        var values = new LinkedHashMap<>(batch.values());
+        for (ColumnProfile column : joined) {
+            var parts = column.parts().stream().map(part -> cells(batch, part.name())).toList();
+            values.put(column.name(), CompositeKey.join(column.name(), parts));
+        }
+        return new RowBatch(
+                batch.file(),
+                batch.lines(),
+                batch.type(),
+                values,
+                batch.id(),
+                batch.from(),
+                batch.to());
     }
 
     /** A column that was {@linkplain #read read}. */
@@ -256,6 +296,18 @@ final class TableProfile {
 
     Optional<ColumnProfile> column(String name) {
         return Optional.ofNullable(columns.get(name));
+    }
+
+    /** The column of a reference. Unless a header has that name, {@code a+b} is composite. */
+    Optional<ColumnProfile> referring(String name) {
+        List<String> names = List.of(name.split("\\+", columns.size() + 1));
+        List<ColumnProfile> parts =
+                names.stream().distinct().flatMap(each -> column(each).stream()).toList();
+        return columns.containsKey(name) || parts.size() < names.size()
+                ? column(name)
+                : Optional.of(
+                        composites.computeIfAbsent(
+                                name, _ -> ColumnProfile.composite(name, parts)));
     }
 
     boolean hasNulls(ColumnProfile column) {

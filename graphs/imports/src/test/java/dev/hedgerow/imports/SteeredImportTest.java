@@ -583,4 +583,85 @@ class SteeredImportTest {
                 .extracting(RowProblem::kind)
                 .contains(RowProblem.Kind.UNCLEAR_HEADER);
     }
+
+    @Test
+    void smallIntegersAreOfferedOnlyWithAFittingName() throws IOException {
+        Proposal proposal =
+                propose(
+                        file("users.csv", "id\n1\n2\n"),
+                        file("categories.csv", "id\n1\n2\n"),
+                        file("depots.csv", "id\n4711\n9020\n"),
+                        file(
+                                "parts.csv",
+                                "id,country_id,user_type_id,owner,cat_id,site_id\n7,1,1,1,1,4711\n8,2,2,2,2,9020\n"));
+        assertThat(proposal.problems())
+                .filteredOn(each -> each.kind() == RowProblem.Kind.POSSIBLE_REFERENCE)
+                .map(each -> each.column() + each.examples())
+                .containsExactly("owner[User]", "cat_id[Category]", "site_id[Depot]");
+    }
+
+    private InputFile races() throws IOException {
+        return key(
+                file("races.csv", "season,round,name\n1,2,a\n2,1,b\n1,1,c\n"), "season", "round");
+    }
+
+    @Test
+    void compositeReferenceIsRememberedAndCanBeChosenLater() throws IOException {
+        InputFile laps = file("laps.csv", "id,y,r\n5,1,2\n6,2,2\n7,1,\n8,1,NA\n");
+        InputFile chosen = ref(laps, "y+r", "races");
+        Proposal first = propose(races(), chosen);
+        for (Proposal each :
+                List.of(
+                        first,
+                        after(propose(races()), chosen),
+                        after(propose(races(), laps), chosen))) {
+            assertThat(rows(each))
+                    .contains(
+                            "'HasRace','from':5,'to':[1,2]",
+                            "'season':2,'round':2",
+                            "'id':7,'y':1");
+            assertThat(each.tables().getLast().references())
+                    .containsExactly(new ProposedTable.Reference("y+r", "HasRace", "Race", 2, 1));
+            assertThat(each.losses()).isEmpty();
+        }
+        assertThat(rows(after(first, laps))).doesNotContain("delete", "'season'");
+        assertThat(after(first, ref(laps, "y+r", "")).schema().edges()).isEmpty();
+        assertThat(rows(after(first, file("laps.csv", "id,y,r\n5,2,1\n"))))
+                .contains("'from':5,'to':[2,1]")
+                .containsOnlyOnce("delete");
+    }
+
+    @Test
+    void compositeEndsCanShareAColumn() throws IOException {
+        InputFile teams =
+                key(file("teams.csv", "league,code\na+b,c\na,b+c\na,d\n"), "league", "code");
+        InputFile games =
+                file("games.csv", "league,home,away,goals\na+b,c,c,1\na,b+c,b+c,2\na,b+c,d,3\n");
+        InputFile chosen = ref(ref(games, "league+home", "teams"), "league+away", "teams");
+        Proposal first = propose(teams, chosen);
+        assertThat(first.problems()).isEmpty();
+        assertThat(rows(after(first, games)))
+                .contains("'from':['a','b+c'],'to':['a','d']")
+                .doesNotContain("league")
+                .hasLineCount(3);
+        assertThat(rows(propose(teams, ends(chosen, "league+away", "league+home"))))
+                .contains("'from':['a','d']");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "round+season,races,in that order",
+        "id+season+round,races,must match its key",
+        "season+nope,races,the columns are",
+        "season+round,Other,name one of",
+        "season+round,[Race],only a file or type",
+        "season,races,a+b"
+    })
+    void compositeReferenceMustFitTheKey(String columns, String target, String message) {
+        assertThatThrownBy(() ->
+                        propose(
+                                races(),
+                                ref(file("laps.csv", "id,season,round\n5,1,2\n"), columns, target)))
+                .hasMessageContaining(message);
+    }
 }

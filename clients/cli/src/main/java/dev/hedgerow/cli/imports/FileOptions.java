@@ -32,7 +32,7 @@ final class FileOptions {
             names = "--ref",
             paramLabel = "FILE.COLUMN,…=TARGET",
             description =
-                    "Make columns refer to a file or type, or to its unique column (FILE.COLUMN). A new type, such as Team, gets a node for each value, and [Team] splits lists. With nothing after =, they stay properties")
+                    "Make columns refer to a file or type, or to its unique column (FILE.COLUMN). A new type, such as Team, gets a node for each value, and [Team] splits lists. A+B refers to a composite key. With nothing after =, they stay properties")
     List<String> references = new ArrayList<>();
 
     @Option(

@@ -111,6 +111,9 @@ public final class Cells {
 
     /** Like {@link ColumnProfile#isNullWord}. */
     public static boolean isNullWord(RawVector cells, int row) {
+        if (cells.kind(row) == Kind.OBJECT && cells.raw(row) instanceof CompositeKey key) {
+            return key.parts().stream().anyMatch(ColumnProfile::isNullWord);
+        }
         return cells.kind(row) == Kind.TEXT
                 && (!isStripped(cells, row)
                         || ColumnProfile.canBeNullWord(
@@ -138,6 +141,9 @@ public final class Cells {
     }
 
     public static long hash(Object value) {
+        if (value instanceof CompositeKey key) {
+            return key.parts().stream().mapToLong(Cells::hash).reduce(0, Cells::combined);
+        }
         byte[] text = value.toString().getBytes(UTF_8);
         return hash(text, 0, text.length);
     }

@@ -116,6 +116,7 @@ public final class ColumnProfile {
     private boolean hasFewValues;
     private Optional<DecimalMark> fileMark = Optional.empty();
     private Optional<String> chosenType = Optional.empty();
+    private List<ColumnProfile> parts = List.of();
 
     public ColumnProfile(String name) {
         // each line of JSONL can bring new columns
@@ -124,6 +125,22 @@ public final class ColumnProfile {
         if (WordNames.words(name).stream().anyMatch(TEXT_NAMES::contains)) {
             formats.retainAll(EnumSet.of(ValueFormat.JSON, ValueFormat.TEXT));
         }
+    }
+
+    /** A virtual column of {@link CompositeKey}s. Only its parts have statistics. */
+    public static ColumnProfile composite(String name, List<ColumnProfile> parts) {
+        var column = new ColumnProfile(name);
+        column.parts = parts;
+        return column;
+    }
+
+    public boolean isComposite() {
+        return !parts.isEmpty();
+    }
+
+    /** The columns of the file that it consists of: itself, unless it is composite. */
+    public List<ColumnProfile> parts() {
+        return isComposite() ? parts : List.of(this);
     }
 
     /** The column's name in the file. */

@@ -3,6 +3,7 @@ package dev.hedgerow.imports.column;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,7 +49,32 @@ public final class ReferenceNames {
                     "by",
                     "via");
 
+    /** Patterns of roles, and of the types that can have them. */
+    private static final Map<String, String> ROLE_TYPES =
+            Map.of(
+                    "manager|supervisor|boss|rep|friend|sender|receiver|recipient|author|owner|creator|buyer|seller|by",
+                            "employee|staff|person|user|member|customer|account",
+                    "winner|loser", "player|team",
+                    "origin|destination|capital", "city|airport|station|location|place");
+
     private ReferenceNames() {}
+
+    /**
+     * Whether the last word of a column's name points to a type: it begins the last word of the
+     * type or its key, as in part_cat_id, or is a role of that type, as an owner is of User.
+     */
+    public static boolean suggests(String column, String type, String key) {
+        String word = last(stem(column));
+        String kind = last(singular(type));
+        return (word.length() > 2 && (kind.startsWith(word) || last(stem(key)).startsWith(word)))
+                || ROLE_TYPES.entrySet().stream()
+                        .anyMatch(each ->
+                                word.matches(each.getKey()) && kind.matches(each.getValue()));
+    }
+
+    private static String last(List<String> words) {
+        return words.isEmpty() ? "" : words.getLast();
+    }
 
     /**
      * The words without numbers, and without a word for the key: {@code home, team} for

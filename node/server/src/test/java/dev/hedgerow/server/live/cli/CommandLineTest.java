@@ -266,6 +266,7 @@ final class CommandLineTest {
     void importUnpacksFilesAndOffersEveryReference() throws IOException {
         write("albums.csv.gz", "album_id,title,day\n1,Dawn,01/02/2026\n2,NA,03/02/2026\n");
         write("employees.jsonl.gz", "{\"employee_id\": 1}\n{\"employee_id\": 2}\n");
+        write("users.csv", "user_id\n1\n2\n3\n");
         write("customers.csv", "customer_id,support_rep_id\n7,2\n8,1\n");
         write("notes.txt", "The hives were calm.\nOlaf comes on Friday.\n");
         try {
@@ -273,7 +274,7 @@ final class CommandLineTest {
                     """
                     import packed %dir/notes.txt --yes => exit 5 .*unknown format
                     graph show packed => exit 3
-                    import packed %dir/albums.csv.gz %dir/employees.jsonl.gz %dir/customers.csv --yes --date-order dmy --null NA --missing skip => support_rep_id=Album or --ref \\S+=Employee
+                    import packed %dir/albums.csv.gz %dir/employees.jsonl.gz %dir/users.csv %dir/customers.csv --yes --date-order dmy --null NA --missing skip => without --ref \\S+support_rep_id=Employee or --ref \\S+=User
                     query packed `MATCH (a:Album) RETURN min(a.day), count(a.title)` --format csv => 2026-02-01,1
                     """);
         } finally {
