@@ -202,6 +202,23 @@ await step("a schema change shows its plan with the rows that prevent it", async
     await page.getByRole("listitem").filter({ hasText: "done" }).first().waitFor();
 });
 
+await step("a relationship type and its property are added on a branch", async () => {
+    await api("POST", "/v1/graphs/supply/branches", { name: "audits" });
+    await page.goto(link("/g/supply/schema?at=audits"));
+    const dialog = page.getByRole("dialog");
+    await page.getByRole("button", { name: "Add relationship" }).click();
+    await dialog.getByLabel("Name").fill("Audits");
+    await dialog.getByRole("button", { name: "Add" }).click();
+    await dialog.waitFor({ state: "detached" });
+    await page.getByRole("button", { name: "Add property" }).click();
+    await dialog.getByLabel("Name").fill("passed");
+    await dialog.getByLabel("Value type").selectOption("Bool");
+    await dialog.getByRole("button", { name: "Add" }).click();
+    await page.locator("#type-Audits").getByText("Bool?").waitFor();
+    assert.doesNotMatch((await api("GET", "/v1/graphs/supply/schema")).text, /Audits/);
+    await api("DELETE", "/v1/graphs/supply/branches/audits?force=true");
+});
+
 await step("a schedule of a graph can be paused", async () => {
     await api("PUT", "/v1/graphs/supply/schedules/leap", { action: "warm", cron: "0 3 29 2 *" });
     await page.goto(link("/operations"));

@@ -375,10 +375,10 @@ export interface ChangeRules {
     captions?: Record<string, string>;
 }
 
-/** A request to change a schema. */
+/** A request to change a schema. It has exactly one of `schema`, `addProperty` and `addRelationship`. */
 export interface ChangeSchema {
     /** The text of a .pg file */
-    schema: string;
+    schema?: string;
     /** A branch. Default: `main`. */
     on?: string;
     /** The file name in error messages */
@@ -387,6 +387,8 @@ export interface ChangeSchema {
     ifVersion?: number;
     /** Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer. */
     allowDataLoss?: boolean;
+    addProperty?: NewProperty;
+    addRelationship?: NewRelationship;
 }
 
 /** A request to steer a source. */
@@ -500,7 +502,7 @@ export interface ColumnChoice {
     type?: string;
     /** For a column with references, the type of the relationships */
     edge?: string;
-    /** The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma */
+    /** The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma. The column `a+b` refers to a composite key, in the order of that key */
     refersTo?: string;
     leftOut?: boolean;
 }
@@ -1621,6 +1623,22 @@ export interface NewFact {
     pinned?: boolean;
     /** Whether it has no scope, although the request has one */
     everywhere?: boolean;
+}
+
+/** An optional property to add to the current schema of a typed graph. */
+export interface NewProperty {
+    /** The node type or relationship type that gets it */
+    owner: string;
+    name: string;
+    /** Of its values, in the schema language */
+    type: string;
+}
+
+/** A relationship type between two node types, to add to the current schema of a typed graph. */
+export interface NewRelationship {
+    name: string;
+    from: string;
+    to: string;
 }
 
 /** A node at a commit. */

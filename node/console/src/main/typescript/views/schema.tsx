@@ -9,6 +9,7 @@ import { type Place, go } from "../base/place";
 import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
+import { AdditionButtons } from "./addition";
 import { labelCounts, useLabelSets, useRules } from "./observed";
 import { Picture } from "./picture";
 import { MigrationButton } from "./migration";
@@ -169,6 +170,7 @@ export default function SchemaView({ place }: { place: SchemaPlace }) {
                                 />
                             ))}
                             {data.open && <Rules schema={data} />}
+                            <AdditionButtons graph={graph} branch={at} schema={data} chosen={chosen} choose={choose} />
                         </aside>
                     </div>
                 )}

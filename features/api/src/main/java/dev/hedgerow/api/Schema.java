@@ -167,7 +167,8 @@ public record Schema(
     public record FailedGraphs(String reason, long count, List<String> graphs) {}
 
     /**
-     * A request to change a schema.
+     * A request to change a schema. It has exactly one of {@code schema}, {@code addProperty} and
+     * {@code addRelationship}.
      *
      * @param schema the text of a .pg file
      * @param on a branch. Default: {@code main}.
@@ -177,11 +178,43 @@ public record Schema(
      *     operation that the output names. This needs the right to administer.
      */
     public record ChangeSchema(
-            String schema,
+            Optional<String> schema,
             Optional<String> on,
             Optional<String> file,
             Optional<Integer> ifVersion,
-            Optional<Boolean> allowDataLoss) {}
+            Optional<Boolean> allowDataLoss,
+            Optional<NewProperty> addProperty,
+            Optional<NewRelationship> addRelationship) {
+        /** Replaces the whole schema. */
+        public ChangeSchema(
+                String schema,
+                Optional<String> on,
+                Optional<String> file,
+                Optional<Integer> ifVersion,
+                Optional<Boolean> allowDataLoss) {
+            this(
+                    Optional.of(schema),
+                    on,
+                    file,
+                    ifVersion,
+                    allowDataLoss,
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    /**
+     * An optional property to add to the current schema of a typed graph.
+     *
+     * @param owner the node type or relationship type that gets it
+     * @param type of its values, in the schema language
+     */
+    public record NewProperty(String owner, String name, String type) {}
+
+    /**
+     * A relationship type between two node types, to add to the current schema of a typed graph.
+     */
+    public record NewRelationship(String name, String from, String to) {}
 
     /**
      * A request to change the schemas of many graphs.

@@ -26,6 +26,8 @@ import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HashKey;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -191,7 +193,16 @@ public final class Graph {
      *     repeatedly changed the same rows
      */
     public WriteOutcome write(WriteRequest request) {
-        return graphContext.written(request.branch(), writer.write(request));
+        return written(request.branch(), writer.write(request));
+    }
+
+    /** Reports a write, and completes the commands that its violations suggest. */
+    private WriteOutcome written(String branch, WriteOutcome outcome) {
+        return graphContext.written(branch, outcome)
+                        instanceof WriteOutcome.Rejected(var violations, long total)
+                ? new WriteOutcome.Rejected(
+                        SchemaAdvice.addressed(violations, entry.name(), branch), total)
+                : outcome;
     }
 
     /**
@@ -202,7 +213,7 @@ public final class Graph {
      *     is written
      */
     public WriteOutcome load(LoadRequest request) {
-        return graphContext.written(request.branch(), loader.load(request));
+        return written(request.branch(), loader.load(request));
     }
 
     /**
@@ -237,7 +248,11 @@ public final class Graph {
      * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID if the load would be refused
      */
     public LoadRequest.Preview previewLoad(LoadRequest request) {
-        return loader.preview(request);
+        try {
+            return loader.preview(request);
+        } catch (HedgerowException e) {
+            throw SchemaAdvice.addressed(e, entry.name(), request.branch());
+        }
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class RowUpdate {
                                 .filter(edge -> edge.relationshipType().equals(type))
                                 .flatMap(edge -> edge.properties().stream())
                                 .toList());
-        checkNames();
+        checkNames(schema.graph());
         Path file = Files.createTempFile("hedgerow-update-", ".jsonl");
         try {
             for (int attempt = 1; ; attempt++) {
@@ -109,16 +110,18 @@ final class RowUpdate {
     }
 
     /** Fails for a property that the type does not have, also if no row has the values. */
-    private void checkNames() {
+    private void checkNames(String graph) {
         List<String> known =
                 properties.getOrDefault(type, List.of()).stream()
                         .map(Schema.Property::name)
                         .toList();
         for (String name : Arguments.values(set).keySet()) {
             if (!known.isEmpty() && !known.contains(name)) {
-                throw UsageErrors.of(
-                        "%s has no property '%s': %s"
-                                .formatted(type, name, SpellingSuggester.fix(name, known)));
+                String command = SchemaAdvice.addProperty(type, name, SchemaAdvice.ANY_VALUE);
+                String message =
+                        "%s has no property '%s': %s (to add it, use %s)"
+                                .formatted(type, name, SpellingSuggester.fix(name, known), command);
+                throw UsageErrors.of(SchemaAdvice.addressed(message, graph, branch));
             }
         }
     }

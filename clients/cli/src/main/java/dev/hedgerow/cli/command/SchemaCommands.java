@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** The commands {@code schema show|plan|apply}. */
+/** The commands {@code schema show|plan|apply|add-property|add-relationship}. */
 @Command(name = "schema", description = "Show, plan and change the schema of a graph")
 public final class SchemaCommands {
     private static final String PATTERN =
@@ -143,6 +143,57 @@ public final class SchemaCommands {
         return isPattern(graphAddress)
                 ? applyToGraphs(graphAddress, schema, yes, noWait)
                 : apply(graphAddress, schema, yes, noWait);
+    }
+
+    @Command(name = "add-property", description = "Add an optional property to a type")
+    int addProperty(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "TYPE", description = "A node type or relationship type")
+                    String owner,
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(
+                            paramLabel = "VALUE_TYPE",
+                            description = "Such as String, I64, F64, Bool, Date or '[String]'")
+                    String type) {
+        return add(
+                graphAddress,
+                Optional.of(new Schema.NewProperty(owner, name, type)),
+                Optional.empty());
+    }
+
+    @Command(name = "add-relationship", description = "Add a relationship type")
+    int addRelationship(
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "FROM", description = "The source node type") String from,
+            @Parameters(paramLabel = "TO", description = "The target node type") String to) {
+        return add(
+                graphAddress,
+                Optional.empty(),
+                Optional.of(new Schema.NewRelationship(name, from, to)));
+    }
+
+    private int add(
+            GraphAddress graphAddress,
+            Optional<Schema.NewProperty> property,
+            Optional<Schema.NewRelationship> relationship) {
+        var change =
+                new Schema.ChangeSchema(
+                        Optional.empty(),
+                        Optional.of(graphAddress.branch()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        property,
+                        relationship);
+        Schema.Plan plan = session.node().graph(graphAddress.graph()).applySchema(change);
+        if (plan.operation().isEmpty()) {
+            return session.answer(plan, this::print);
+        }
+        if (!session.json()) {
+            print(plan);
+        }
+        return OperationCommands.watch(session, plan.operation().get().id());
     }
 
     /** Read once, so that the schema which is applied is the one whose plan was confirmed. */

@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -156,7 +157,7 @@ final class EntityWriter implements GraphWriter {
     private static List<Object> key(EntityType type, @Nullable Object[] values) {
         var key = new ArrayList<Object>();
         for (Property property : type.key()) {
-            Object value = values[PropertyChanges.column(type, property.name())];
+            Object value = values[PropertyChanges.column(type, property.name(), null)];
             if (value == null) {
                 throw PropertyChanges.refused(
                         type.name(),
@@ -201,9 +202,15 @@ final class EntityWriter implements GraphWriter {
                     PropertyChanges.unknown(
                             "The schema has no relationship type " + name,
                             name,
-                            List.copyOf(graph.vocabulary().relationshipTypes())));
+                            List.copyOf(graph.vocabulary().relationshipTypes()),
+                            SchemaAdvice.addRelationship(
+                                    name, typeOf(source).name(), typeOf(target).name())));
         }
         return withEnd(withEnd(pairs, source, true), target, false).getFirst();
+    }
+
+    private NodeType typeOf(long node) {
+        return graph.tables().nodes().get(TablesGraph.typeOrdinal(node)).type();
     }
 
     private List<Object> nodeKey(long node) {
@@ -213,7 +220,7 @@ final class EntityWriter implements GraphWriter {
 
     /** The pairs that begin or end at the type of a node; at least one. */
     private List<EdgeType> withEnd(List<EdgeType> pairs, long node, boolean source) {
-        NodeType found = graph.tables().nodes().get(TablesGraph.typeOrdinal(node)).type();
+        NodeType found = typeOf(node);
         List<EdgeType> matching =
                 pairs.stream().filter(pair -> pair.end(source).number() == found.number()).toList();
         if (matching.isEmpty()) {
@@ -251,7 +258,7 @@ final class EntityWriter implements GraphWriter {
         var changed = new BitSet();
         @Nullable Object[] values = new Object[type.properties().size()];
         assigned.forEach((name, value) -> {
-            int column = PropertyChanges.column(type, name);
+            int column = PropertyChanges.column(type, name, value);
             if (!Objects.equals(value, table.get(row, column))) {
                 values[column] =
                         PropertyChanges.assigned(

@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
@@ -26,7 +27,7 @@ final class PropertyChanges {
     static @Nullable Object[] created(EntityType type, Map<String, Object> properties) {
         List<Property> all = type.properties();
         @Nullable Object[] values = new Object[all.size()];
-        properties.forEach((name, value) -> values[column(type, name)] = value);
+        properties.forEach((name, value) -> values[column(type, name, value)] = value);
         for (int i = 0; i < values.length; i++) {
             Object value = values[i];
             values[i] =
@@ -51,8 +52,8 @@ final class PropertyChanges {
         return value == null ? null : typed(() -> entity.get().toString(), property, value);
     }
 
-    /** The place of a property among those of its type. */
-    static int column(EntityType type, String name) {
+    /** The place of a property among those of its type. The value is only for the error. */
+    static int column(EntityType type, String name, @Nullable Object value) {
         List<Property> all = type.properties();
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i).name().equals(name)) {
@@ -63,15 +64,18 @@ final class PropertyChanges {
                 unknown(
                         "%s has no property '%s'".formatted(type.name(), name),
                         name,
-                        all.stream().map(Property::name).toList()));
+                        all.stream().map(Property::name).toList(),
+                        SchemaAdvice.addProperty(type.name(), name, SchemaAdvice.typeOf(value))));
     }
 
     /** The message for a name that the schema lacks. */
-    static String unknown(String problem, String name, List<String> known) {
+    static String unknown(String problem, String name, List<String> known, String command) {
         String fix = SpellingSuggester.fix(name, known);
         return problem
                 + (fix.isEmpty() ? "" : " (" + fix + ")")
-                + ". To add it, use 'hedgerow schema apply'.";
+                + ". To add it, use "
+                + command
+                + ".";
     }
 
     private static Object typed(Supplier<String> place, Property property, Object value) {

@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.LabelExpression;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.semantic.Warnings.Use;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Compares labels, relationship types and property names with the schema of the graph. For an open
@@ -23,6 +25,9 @@ final class NameCheck {
     private final Set<Use> uses = new LinkedHashSet<>();
     private final Set<String> written = new HashSet<>();
     private final UsedProperties properties = new UsedProperties();
+
+    /** For written names, by name and whether it is a property: the command that adds it. */
+    private final Map<List<Object>, Supplier<String>> commands = new HashMap<>();
 
     NameCheck(GraphVocabulary vocabulary) {
         this.vocabulary = vocabulary;
@@ -44,6 +49,19 @@ final class NameCheck {
     /** Records a name that the query can add to an open graph. */
     void addWritten(String name) {
         written.add(name);
+    }
+
+    /** Announces a write before its name is checked, so that the error can say how to add it. */
+    void expectProperty(String name, Supplier<String> type, Supplier<Shape> value) {
+        commands.put(
+                List.of(name, true),
+                () ->
+                        SchemaAdvice.addProperty(
+                                type.get(), name, value.get().schemaType(SchemaAdvice.ANY_VALUE)));
+    }
+
+    void expectRelationship(String name, String from, String to) {
+        commands.put(List.of(name, false), () -> SchemaAdvice.addRelationship(name, from, to));
     }
 
     UsedProperties properties() {
@@ -78,6 +96,13 @@ final class NameCheck {
             String fix = SpellingSuggester.fix(use.name(), names);
             String message = Warnings.absence(use) + (fix.isEmpty() ? "" : "; " + fix);
             boolean looksMisspelt = fix.endsWith("?");
+            Supplier<String> command = commands.get(List.<Object>of(use.name(), use.isProperty()));
+            if (command != null) {
+                throw CypherError.UNKNOWN_NAME.at(
+                        use.position(),
+                        "%s%s To add it, use %s."
+                                .formatted(message, looksMisspelt ? "" : ".", command.get()));
+            }
             throw CypherError.UNKNOWN_NAME.at(
                     use.position(),
                     looksMisspelt

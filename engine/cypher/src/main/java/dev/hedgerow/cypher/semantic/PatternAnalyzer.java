@@ -171,10 +171,20 @@ final class PatternAnalyzer {
         for (Pattern pattern : patterns) {
             names.properties().add(pattern);
             for (NodePattern node : pattern.nodes()) {
+                expectProperties(node.labels(), node.properties(), variables);
                 createdNode(pattern, node, variables, merge);
                 addWritten(node.labels(), node.properties());
             }
-            for (RelationshipPattern relationship : pattern.relationships()) {
+            for (int i = 0; i < pattern.relationships().size(); i++) {
+                RelationshipPattern relationship = pattern.relationships().get(i);
+                if (relationship.types() instanceof LabelExpression.Name type) {
+                    int back = relationship.direction() == Direction.INCOMING ? 1 : 0;
+                    names.expectRelationship(
+                            type.name(),
+                            typeOf(pattern.nodes().get(i + back), variables, "FROM"),
+                            typeOf(pattern.nodes().get(i + 1 - back), variables, "TO"));
+                }
+                expectProperties(relationship.types(), relationship.properties(), variables);
                 createdRelationship(relationship, variables, merge);
                 addWritten(relationship.types(), relationship.properties());
             }
@@ -190,6 +200,24 @@ final class PatternAnalyzer {
             if (pattern.path() != null) {
                 variables.declare(pattern.path(), StaticType.PATH, pattern.position());
             }
+        }
+    }
+
+    private static String typeOf(NodePattern node, Variables variables, String unknown) {
+        return node.labels() instanceof LabelExpression.Name label
+                ? label.name()
+                : variables.shape(node.variable()).schemaType(unknown);
+    }
+
+    private void expectProperties(
+            @Nullable LabelExpression labels,
+            @Nullable Expression properties,
+            Variables variables) {
+        if (properties instanceof MapLiteral(var entries)) {
+            String type = labels instanceof LabelExpression.Name label ? label.name() : "TYPE";
+            entries.forEach((name, value) ->
+                    names.expectProperty(
+                            name, () -> type, () -> schema.shapes().of(value, variables)));
         }
     }
 

@@ -289,6 +289,15 @@ public final class QueryAnalyzer {
             case Clause.SetItem.Assignments(var assignments) -> {
                 for (Clause.SetItem.Assignment each : assignments) {
                     addWritten(each.name());
+                    if (each.name() instanceof Expression.Literal(String name)) {
+                        names.expectProperty(
+                                name,
+                                () ->
+                                        schema.shapes()
+                                                .of(each.entity(), variables)
+                                                .schemaType("TYPE"),
+                                () -> schema.shapes().of(each.value(), variables));
+                    }
                     expressions.check(each.target(), variables);
                     expressions.check(each.value(), variables);
                 }

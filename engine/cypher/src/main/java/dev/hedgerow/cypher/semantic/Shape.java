@@ -103,6 +103,25 @@ sealed interface Shape {
         return name.isEmpty() ? UNKNOWN : new Simple(List.of(new Type(name, type, null)));
     }
 
+    /** The name of its only entity type, or a type of the schema language for its values. */
+    default String schemaType(String unknown) {
+        return switch (this) {
+            case Entity(_, var types) when types.size() == 1 -> types.iterator().next();
+            case ListOf list -> "[" + list.element().schemaType(unknown) + "]";
+            case Simple(var types) when !types.isEmpty() ->
+                    switch (types.getFirst().name()) {
+                        case "INTEGER" -> "I64";
+                        case "FLOAT", "NUMBER", "DECIMAL" -> "F64";
+                        case "STRING" -> "String";
+                        case "BOOLEAN" -> "Bool";
+                        case "DATE" -> "Date";
+                        case "ZONED DATETIME" -> "DateTime";
+                        default -> unknown;
+                    };
+            default -> unknown;
+        };
+    }
+
     /** The values of both shapes. */
     default Shape or(Shape other) {
         if (this instanceof Simple(var own) && other instanceof Simple(var others)) {

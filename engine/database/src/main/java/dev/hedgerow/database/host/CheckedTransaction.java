@@ -11,6 +11,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.QueryAnswer;
@@ -518,7 +519,7 @@ public final class CheckedTransaction implements AutoCloseable {
                     ? ended().or(() -> settings.cancellation().reason().map(this::reported))
                             .map(reason -> withCancellationReason(e, reason))
                             .orElse(e)
-                    : e;
+                    : SchemaAdvice.addressed(e, graph.entry().name(), at.toString());
         } finally {
             if (isRequest()) {
                 engine.watchdog().remove(this);

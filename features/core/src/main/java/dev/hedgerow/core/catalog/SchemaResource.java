@@ -39,6 +39,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaAddition;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
@@ -118,25 +119,76 @@ public final class SchemaResource {
      * @param file the file name in error positions
      * @param ifVersion the migration is rejected if the branch follows another version
      * @param allowDataLoss whether what it drops is erased from all history
+     * @param addition if present, the text only describes it until the change is {@link #resolved}
      */
     public record Change(
             String branch,
             String text,
             String file,
             Optional<Integer> ifVersion,
-            boolean allowDataLoss) {
+            boolean allowDataLoss,
+            Optional<SchemaAddition> addition) {
+        public Change(
+                String branch,
+                String text,
+                String file,
+                Optional<Integer> ifVersion,
+                boolean allowDataLoss) {
+            this(branch, text, file, ifVersion, allowDataLoss, Optional.empty());
+        }
+
         /** Creates an unconditional change whose drops are soft. */
         public Change(String branch, String text, String file) {
             this(branch, text, file, Optional.empty(), false);
         }
 
         private static Change of(ChangeSchema body) {
+            var additions = new ArrayList<SchemaAddition>();
+            body.addProperty()
+                    .map(p -> new SchemaAddition.OfProperty(p.owner(), p.name(), p.type()))
+                    .ifPresent(additions::add);
+            body.addRelationship()
+                    .map(r -> new SchemaAddition.OfRelationship(r.name(), r.from(), r.to()))
+                    .ifPresent(additions::add);
+            if (additions.size() != (body.schema().isPresent() ? 0 : 1)) {
+                throw Call.invalid(
+                        "The request must have exactly one of schema, addProperty and addRelationship");
+            }
+            if (!additions.isEmpty() && body.allowDataLoss().orElse(false)) {
+                throw Call.invalid("An addition drops nothing: leave out allowDataLoss");
+            }
             return new Change(
                     Parameters.branch(body.on()),
-                    body.schema(),
+                    body.schema().orElseGet(additions::toString),
                     body.file().filter(name -> !name.isEmpty()).orElse("schema"),
                     body.ifVersion(),
-                    body.allowDataLoss().orElse(false));
+                    body.allowDataLoss().orElse(false),
+                    additions.stream().findFirst());
+        }
+
+        /**
+         * Applies the addition to the branch's schema. The result is conditional on that version,
+         * because its text would undo any change that overtakes it.
+         */
+        private Change resolved(Graph graph) {
+            if (addition.isEmpty()) {
+                return this;
+            }
+            Schema current = graph.schema(branch);
+            if (current.isOpen()) {
+                throw Call.invalid(
+                        "The graph %s is open, so it accepts any property and relationship type without a schema change"
+                                .formatted(graph.entry().name()));
+            }
+            int version = current.version();
+            if (ifVersion.orElse(version) != version) {
+                throw HedgerowException.of(
+                        Failure.PRECONDITION_FAILED,
+                        "The schema of '%s' has version %d, not %d: plan again"
+                                .formatted(branch, version, ifVersion.orElseThrow()));
+            }
+            return new Change(
+                    branch, addition.get().applyTo(current), file, Optional.of(version), false);
         }
     }
 
@@ -216,8 +268,10 @@ public final class SchemaResource {
                         principal.account(),
                         PLAN_TIMEOUT,
                         account ->
-                                account.bind(() ->
-                                        view(open, change, plan(open, change, rowsMax), account)));
+                                account.bind(() -> {
+                                    Change whole = change.resolved(open);
+                                    return view(open, whole, plan(open, whole, rowsMax), account);
+                                }));
     }
 
     private Plan view(Graph graph, Change change, Migration migration, ResourceAccount account) {
@@ -430,11 +484,16 @@ public final class SchemaResource {
             Transaction tx,
             Principal principal,
             Graph graph,
-            Change change,
+            Change asked,
             AtomicReference<SchemaMigrationResult.@Nullable Preview> sampled) {
+        Change change = asked.resolved(graph);
         Schema requested = Schemas.parse(change.file(), change.text());
         SchemaMigrationResult.Preview preview = sampled.get();
-        if (preview == null
+        if (asked.addition().isPresent()) {
+            // Reading the branch makes the transaction retry if its schema changes meanwhile.
+            var _ = graph.findBranch(tx, change.branch());
+            preview = graph.planSchema(change.branch(), requested, 0);
+        } else if (preview == null
                 || ApplySchema.addsOnly(preview)
                 || preview.version() != graph.schema(change.branch()).version()) {
             preview = graph.planSchema(change.branch(), requested, SAMPLED_ROWS);

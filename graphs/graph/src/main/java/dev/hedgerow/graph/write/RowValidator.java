@@ -20,6 +20,7 @@ import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.SchemaAdvice;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,9 @@ public final class RowValidator {
 
     private static final int ID_MAX = 255;
     private static final int PAIRS_LISTED = 6;
+
+    /** The fields of CSV that suggest another type than a string. */
+    private static final Pattern LITERAL = Pattern.compile("true|false|-?[0-9.]{1,18}");
 
     private final RowMapper rowMapper;
     private final Ids ids;
@@ -192,15 +197,31 @@ public final class RowValidator {
                     "name the pair: " + listed(pairs));
             return;
         }
+        String fix = SpellingSuggester.fix(type, names(node));
+        if (!node) {
+            // Keys do not show the types of the ends, unless the row names its pair.
+            String[] pair = type.split(":", 4);
+            fix =
+                    withCommand(
+                            fix,
+                            pair.length == 3
+                                    ? SchemaAdvice.addRelationship(pair[1], pair[0], pair[2])
+                                    : SchemaAdvice.addRelationship(type, "FROM", "TO"));
+        }
         boolean other = node ? !pairs.isEmpty() : rowMapper.schema().node(type).isPresent();
         violations.add(
                 row.place().toString(),
                 other
                         ? "'%s' is %s type".formatted(type, node ? "an edge" : "a node")
                         : "there is no %s type '%s'".formatted(kind, type),
-                other
-                        ? "write the row in the other form"
-                        : SpellingSuggester.fix(type, names(node)));
+                other ? "write the row in the other form" : fix);
+    }
+
+    private static String withCommand(String fix, String command) {
+        return fix
+                + (fix.isEmpty() ? "to" : fix.endsWith("?") ? " To" : "; to")
+                + " add it, use "
+                + command;
     }
 
     private static String listed(List<EdgeType> pairs) {
@@ -426,7 +447,7 @@ public final class RowValidator {
                 refused.forEach(violation ->
                         violations.add(
                                 unknown.hasNext()
-                                        ? withColumn(violation, unknown.next())
+                                        ? withAdvice(violation, type, unknown.next(), raw)
                                         : violation));
                 yield Optional.empty();
             }
@@ -434,12 +455,27 @@ public final class RowValidator {
     }
 
     /** In a load, an unknown property is usually an unwanted column. */
-    private Violation withColumn(Violation violation, String column) {
-        if (this.mode.isEmpty()) {
-            return violation;
+    private Violation withAdvice(
+            Violation violation,
+            EntityType type,
+            String column,
+            Map<String, @Nullable Object> raw) {
+        String fix = violation.fix();
+        Object value = raw.get(column);
+        if (mode.isPresent()) {
+            fix = "leave a CSV column out with _=" + column + (fix.isEmpty() ? "" : "; " + fix);
+            if (value instanceof String text && LITERAL.matcher(text).matches()) {
+                value = JsonTree.parse(text).map(JsonTree::root).orElse(text);
+            }
         }
-        String near = violation.fix().isEmpty() ? "" : "; " + violation.fix();
-        String fix = "leave a CSV column out with _=%s%s".formatted(column, near);
+        if (!rowMapper.schema().isOpen()) {
+            fix =
+                    withCommand(
+                            fix,
+                            SchemaAdvice.addProperty(
+                                    type.name(), column, SchemaAdvice.typeOf(value)));
+        }
+
         return new Violation(violation.place(), violation.problem(), fix);
     }
 

@@ -40,6 +40,9 @@ public final class Printer {
 
     private final StringBuilder out = new StringBuilder();
 
+    /** By type number, a line to append to its body. */
+    private Map<Integer, String> added = Map.of();
+
     /** Null if annotations are printed as they are stored. */
     private final @Nullable Migration migration;
 
@@ -89,6 +92,13 @@ public final class Printer {
     /** See {@link dev.hedgerow.schema.Schemas#printMigration}. */
     public static String printMigration(Schema before, Schema after) {
         return new Printer(new Migration(before, after)).schema(after);
+    }
+
+    /** Prints a schema with one more line in the bodies of some types, by their numbers. */
+    public static String printWith(Schema schema, Map<Integer, String> lines) {
+        var printer = new Printer();
+        printer.added = lines;
+        return printer.schema(schema);
     }
 
     private String schema(Schema schema) {
@@ -257,6 +267,7 @@ public final class Printer {
         annotations(printed(type.annotations(), change -> change.oldName(type)));
         out.append(" {\n");
         body(type, _ -> true);
+        out.append(added.getOrDefault(type.number(), ""));
         out.append("}\n");
     }
 
@@ -268,9 +279,12 @@ public final class Printer {
         }
         card(type.outgoing(), type.incoming());
         annotations(printed(type.annotations(), change -> change.oldName(type)));
-        if (!type.properties().isEmpty() || !type.constraints().isEmpty()) {
+        if (!type.properties().isEmpty()
+                || !type.constraints().isEmpty()
+                || added.containsKey(type.number())) {
             out.append(" {\n");
             body(type, _ -> true);
+            out.append(added.getOrDefault(type.number(), ""));
             out.append('}');
         }
         out.append('\n');

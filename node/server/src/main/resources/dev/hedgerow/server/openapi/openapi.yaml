@@ -2694,15 +2694,16 @@ components:
         captions: {type: object, additionalProperties: {type: string}}
       additionalProperties: false
     ChangeSchema:
-      description: "A request to change a schema."
+      description: "A request to change a schema. It has exactly one of `schema`, `addProperty` and `addRelationship`."
       type: object
-      required: [schema]
       properties:
         schema: {type: string, description: "The text of a .pg file"}
         "on": {type: string, description: "A branch. Default: `main`."}
         file: {type: string, description: "The file name in error messages"}
         ifVersion: {type: integer, description: "The change is refused if the branch follows another version"}
         allowDataLoss: {type: boolean, description: "Erases what the change drops from all history and all files, by a second operation that the output names. This needs the right to administer."}
+        addProperty: {$ref: "#/components/schemas/NewProperty"}
+        addRelationship: {$ref: "#/components/schemas/NewRelationship"}
       additionalProperties: false
     ChangeSource:
       description: "A request to steer a source."
@@ -2806,7 +2807,7 @@ components:
         name: {type: string, description: "The property"}
         type: {type: string, description: "Its type in the schema language"}
         edge: {type: string, description: "For a column with references, the type of the relationships"}
-        refersTo: {type: string, description: "The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma"}
+        refersTo: {type: string, description: "The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma. The column `a+b` refers to a composite key, in the order of that key"}
         leftOut: {type: boolean}
       additionalProperties: false
     Commit:
@@ -3765,6 +3766,24 @@ components:
         when: {type: string, examples: ["2026-03-01/2026-03-07"], description: "The year, month or day that it is about, or two of them with a slash between"}
         pinned: {type: boolean, description: "Whether it leads a recall without arguments; a scope has at most 30 of these"}
         everywhere: {type: boolean, description: "Whether it has no scope, although the request has one"}
+      additionalProperties: false
+    NewProperty:
+      description: "An optional property to add to the current schema of a typed graph."
+      type: object
+      required: [owner, name, type]
+      properties:
+        owner: {type: string, description: "The node type or relationship type that gets it"}
+        name: {type: string}
+        type: {type: string, description: "Of its values, in the schema language"}
+      additionalProperties: false
+    NewRelationship:
+      description: "A relationship type between two node types, to add to the current schema of a typed graph."
+      type: object
+      required: [name, from, to]
+      properties:
+        name: {type: string}
+        from: {type: string}
+        to: {type: string}
       additionalProperties: false
     NodeAt:
       description: "A node at a commit."

@@ -472,4 +472,37 @@ final class CommandLineTest {
                 graph delete desk --yes
                 """);
     }
+
+    @Test
+    void errorsPrintTheCommandThatMakesTheWriteSucceed() throws IOException {
+        write("grow.pg", "node A { k: I64 @key }\nnode B { k: I64 @key }");
+        write("grow.csv", "k,size\n1,25\n");
+        script(
+                "graph create grow %dir/grow.pg\nquery grow `CREATE (:A {k: 1}), (:B {k: 1})`\nbranch create grow b");
+        String cases =
+                """
+                query grow@b `MATCH (a:A) SET a.ok = true RETURN a.ok` | property | A ok Bool
+                query grow@b `MATCH (b:B) SET b.ok = 1.5` | property | B ok F64
+                query grow@b `MERGE (:A {k: 2, day: date()})` | property | A day Date
+                query grow@b `MATCH (a:A), (b:B) CREATE (a)<-[:R]-(b)` | relationship | R B A
+                query grow@b `MATCH (a:A) CREATE (a)-[:$('S' + '')]->(a)` | relationship | S A A
+                query grow@b `MATCH ()-[r:R]->() SET r += {n: 1}` | property | R n I64
+                load grow@b --node A=%dir/grow.csv | property | A size I64
+                mutate grow@b {"type":"A","data":{"k":1,"--x":"5"}} | property | -- A '--x' String
+                mutate grow@b {"edge":"A:R:B","from":1,"to":1} | relationship | R A B
+                """;
+        for (String line : cases.lines().toList()) {
+            String[] parts = line.split(" \\| ", -1);
+            String command = "schema add-%s 'grow@b' %s".formatted(parts[1], parts[2]);
+            String add = command.replace("'", "");
+            script(
+                    String.join(
+                            "\n",
+                            parts[0] + " => exit (?!.*GRAPH).*`hedgerow " + command + "`",
+                            add,
+                            add + " => Nothing to do",
+                            parts[0]));
+        }
+        assertThat(run(List.of("schema", "show", "grow"))).doesNotContain("?", "edge");
+    }
 }

@@ -6,6 +6,9 @@ import dev.hedgerow.server.live.LiveServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -165,5 +168,73 @@ class SchemaConversionTest {
         assertThat(query("c-good", "main", "MATCH (a:A) RETURN a.price + 1")).isEqualTo("[[13]]");
         assertThat(query("c-bad", "main", "MATCH (a:A) SET a.price = 'any' RETURN a.price"))
                 .contains("any");
+    }
+
+    private static Map<String, Object> addition(String owner, String name, String type) {
+        return Map.of("addProperty", Map.of("owner", owner, "name", name, "type", type));
+    }
+
+    @Test
+    void concurrentAdditionsAllTakeEffect() throws Exception {
+        create("adding", "1");
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var calls =
+                    IntStream.range(0, 6)
+                            .<Callable<String>>mapToObj(i ->
+                                    () ->
+                                            server.post(
+                                                            "/v1/graphs/adding/schema/apply",
+                                                            addition("A", "p" + i, "I64"))
+                                                    .body())
+                            .toList();
+            for (var response : threads.invokeAll(calls)) {
+                assertThat(response.get()).contains("succeeded");
+            }
+        }
+        assertThat(server.get("/v1/graphs/adding/schema").text("text"))
+                .contains("p0", "p1", "p2", "p3", "p4", "p5");
+    }
+
+    @Test
+    void additionCanReuseTheOldNameOfARenamedProperty() {
+        create("reused", "1");
+        apply(
+                "reused",
+                "main",
+                converted("toFloat(price) * 2")
+                        .replace("note: String?", "memo: String? @rename_from(\"note\")"));
+        assertThat(
+                        server.post(
+                                        "/v1/graphs/reused/schema/apply",
+                                        addition("A", "note", "String"))
+                                .body())
+                .contains("succeeded");
+        assertThat(query("reused", "main", "MATCH (a:A) RETURN a.memo, a.note, toInteger(a.price)"))
+                .isEqualTo("[[\"old\",null,2]]");
+    }
+
+    @Test
+    void invalidAdditionIsRejected() {
+        create("strict", "1");
+        var link = Map.of("name", "R", "from", "A", "to", "A");
+        Map.of(
+                        addition("B", "x", "I64"),
+                        "Unknown type 'B'",
+                        addition("A", "note", "I64"),
+                        "already has",
+                        addition("A", "x", "I64 @unique"),
+                        "schema_invalid",
+                        addition("A", "x", "I64 } node B {"),
+                        "schema_invalid",
+                        Map.of("addRelationship", link, "schema", SCHEMA),
+                        "exactly one",
+                        Map.of("addRelationship", link, "ifVersion", 2),
+                        "precondition_failed")
+                .forEach((body, error) ->
+                        assertThat(server.post("/v1/graphs/strict/schema/apply", body).body())
+                                .contains(error));
+        server.post("/v1/graphs", Map.of("name", "loose"));
+        assertThat(server.post("/v1/graphs/loose/schema/apply", addition("A", "x", "I64")).body())
+                .contains("is open");
     }
 }
