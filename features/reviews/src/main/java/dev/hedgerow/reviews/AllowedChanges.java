@@ -43,12 +43,14 @@ import java.util.stream.Stream;
  * <tr><td>a join that leaves the existing node unchanged<td>nothing
  * <tr><td>a new label of an existing node<td>a person
  * <tr><td>a copy of a node that is pending on a standing branch<td>a person
+ * <tr><td>a second node with the key of a dataset<td>a person
  * </table>
  *
  * <p>An entry of a {@link ChangeInterpreter} counts as one row, and can need a person in any case.
  */
 final class AllowedChanges {
     private final Rule rule;
+    private final DatasetKeys keys;
     private final Set<EntityKey> deleted = new HashSet<>();
 
     private final Set<EntityKey.NodeKey> created = new HashSet<>();
@@ -60,7 +62,8 @@ final class AllowedChanges {
     private record Link(
             EntityKey key, String type, EntityKey.NodeKey source, EntityKey.NodeKey target) {}
 
-    private AllowedChanges(Rule rule) {
+    private AllowedChanges(Rule rule, DatasetKeys keys) {
+        this.keys = keys;
         this.rule = rule;
     }
 
@@ -79,7 +82,7 @@ final class AllowedChanges {
             long rows,
             Supplier<List<String>> others,
             Optional<Function<List<ChangedRow>, Interpretation>> interpreter) {
-        var changes = new AllowedChanges(rule);
+        var changes = new AllowedChanges(rule, new DatasetKeys(graph, effect.into()));
         var kept = new LinkedHashMap<EntityKey, ChangedRow>();
         var page =
                 MergePreview.Page.visiting((_, change, bytes) -> {
@@ -109,6 +112,7 @@ final class AllowedChanges {
                 .forEach(link ->
                         changes.requireAmongNewNodes(link, interpreted.contains(link.key())));
         changes.requireNoCopies(graph, others);
+        changes.keys.requireUnique();
         return new Amount(
                 rows - interpreted.size() + meaning.entries().size(), changes.deleted.size());
     }
@@ -158,6 +162,7 @@ final class AllowedChanges {
         if (!RowViews.isShown(change)) {
             return;
         }
+        keys.add(change);
         ChangedRow row = ChangedRow.of(change);
         rule.labels().ifPresent(allowed -> requireLabels(row, allowed));
         if (change.kind() == Change.Kind.UPDATED) {

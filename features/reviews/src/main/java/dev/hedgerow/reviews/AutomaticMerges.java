@@ -214,6 +214,7 @@ public final class AutomaticMerges {
         require(effect.conflicts() == 0, "It has conflicts");
         require(effect.violations().isEmpty(), "It breaks a constraint");
         require(effect.schema().isEmpty(), "It changes the schema");
+        require(effect.datasets().isEmpty(), "It changes what later imports do");
         require(
                 types.keySet().stream().noneMatch(Schema::isSystem),
                 "It changes checks or stored queries");

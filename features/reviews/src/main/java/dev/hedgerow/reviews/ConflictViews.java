@@ -5,6 +5,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangeViews;
 import dev.hedgerow.core.change.ValueTexts;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Commit;
@@ -13,6 +14,7 @@ import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -22,10 +24,11 @@ import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Values;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the outcomes and conflicts of merges to records of the API. */
-final class ConflictViews {
+/** Converts the outcomes and conflicts of merges to records of the API, and parses resolutions. */
+public final class ConflictViews {
     private ConflictViews() {}
 
     public static History.Conflict conflict(MergeConflict conflict) {
@@ -71,7 +74,8 @@ final class ConflictViews {
         };
     }
 
-    static WriteResult written(Graph open, String into, MergeOutcome outcome) {
+    /** The result of a merge. Any other outcome throws, conflicts with their list. */
+    public static WriteResult written(Graph open, String into, MergeOutcome outcome) {
         String graph = open.entry().name();
         return switch (outcome) {
             case MergeOutcome.Merged(CommitTimestamp commit, Counts counts, boolean replayed, _) ->
@@ -85,7 +89,8 @@ final class ConflictViews {
         };
     }
 
-    private static HedgerowException refused(MergeOutcome.Conflicts conflicts) {
+    /** The failure MERGE_CONFLICT, with the listed conflicts. */
+    public static HedgerowException refused(MergeOutcome.Conflicts conflicts) {
         int listed = conflicts.conflicts().size();
         return HedgerowException.of(
                 Failure.MERGE_CONFLICT,
@@ -115,5 +120,33 @@ final class ConflictViews {
             String graph, String branch, CommitTimestamp commit, Counts counts, boolean replayed) {
         return WriteResult.committed(
                 graph, branch, commit.toString(), GraphViews.counts(counts), replayed);
+    }
+
+    /** The resolution of all conflicts; empty for {@code manual}. */
+    public static Optional<MergeRequest.Resolution> policy(String word) {
+        return switch (word) {
+            case "manual" -> Optional.empty();
+            case "ours" -> Optional.of(new MergeRequest.Resolution.Ours());
+            case "theirs" -> Optional.of(new MergeRequest.Resolution.Theirs());
+            default ->
+                    throw Call.invalid(
+                            "'%s' is not a policy: expected manual, ours or theirs"
+                                    .formatted(word));
+        };
+    }
+
+    /** The choice of a request: a side, or a value. */
+    public static MergeRequest.Resolution.Choice choice(
+            Optional<String> take, Optional<Object> value) {
+        if (value.isPresent()) {
+            return new MergeRequest.Resolution.Value(value.get());
+        }
+        return switch (take.orElse("")) {
+            case "ours" -> new MergeRequest.Resolution.Ours();
+            case "theirs" -> new MergeRequest.Resolution.Theirs();
+            case "base" -> new MergeRequest.Resolution.Base();
+            default ->
+                    throw Call.invalid("A resolution takes ours, theirs or base, or gives a value");
+        };
     }
 }

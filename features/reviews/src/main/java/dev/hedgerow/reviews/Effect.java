@@ -20,6 +20,7 @@ import java.util.Map;
  * @param changedChecks the names of checks that the merge adds, alters or removes, or whose names
  *     or search indexes it changes
  * @param schema how the merge changes the schema
+ * @param datasets how it changes what later imports do
  * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
  * @param changes the digest of the changed rows, their captions and the schema steps; empty if it
  *     {@link #isRefused}
@@ -34,6 +35,7 @@ record Effect(
         Checks.Result checks,
         List<String> changedChecks,
         List<Review.SchemaChange> schema,
+        List<String> datasets,
         List<String> brokenQueries,
         String changes) {
     public Effect {
@@ -56,6 +58,7 @@ record Effect(
                                 checks.failed(),
                                 checks.notRun(),
                                 changedChecks,
+                                datasets,
                                 brokenQueries))
                 + schema.stream()
                         .mapToLong(step -> HeapSize.of(List.of(step.change(), step.effect())))
@@ -78,6 +81,7 @@ record Effect(
                 result,
                 changedChecks,
                 schema,
+                datasets,
                 brokenQueries,
                 changes);
     }

@@ -235,7 +235,7 @@ final class MergeResource {
                         body.from(),
                         into,
                         resolutions(principal, graph, source, body, into),
-                        body.policy().flatMap(MergeResource::policy),
+                        body.policy().flatMap(ConflictViews::policy),
                         heads(body.ifFrom(), body.ifHead()),
                         withReason(body.message().orElse(""), reason),
                         principal.actor(),
@@ -249,18 +249,6 @@ final class MergeResource {
                                 graph,
                                 into,
                                 () -> merge(principal, graph, request, reason, progress)));
-    }
-
-    private static Optional<MergeRequest.Resolution> policy(String word) {
-        return switch (word) {
-            case "manual" -> Optional.empty();
-            case "ours" -> Optional.of(new MergeRequest.Resolution.Ours());
-            case "theirs" -> Optional.of(new MergeRequest.Resolution.Theirs());
-            default ->
-                    throw Call.invalid(
-                            "'%s' is not a policy: expected manual, ours or theirs"
-                                    .formatted(word));
-        };
     }
 
     /**
@@ -303,23 +291,9 @@ final class MergeResource {
             if (all && !isListed) {
                 throw Call.invalid("There is no conflict of %s to resolve".formatted(id));
             }
-            resolutions.put(id, choice(each.take(), each.value()));
+            resolutions.put(id, ConflictViews.choice(each.take(), each.value()));
         }
         return resolutions;
-    }
-
-    /** The choice of a request: a side, or a value. */
-    static MergeRequest.Resolution.Choice choice(Optional<String> take, Optional<Object> value) {
-        if (value.isPresent()) {
-            return new MergeRequest.Resolution.Value(value.get());
-        }
-        return switch (take.orElse("")) {
-            case "ours" -> new MergeRequest.Resolution.Ours();
-            case "theirs" -> new MergeRequest.Resolution.Theirs();
-            case "base" -> new MergeRequest.Resolution.Base();
-            default ->
-                    throw Call.invalid("A resolution takes ours, theirs or base, or gives a value");
-        };
     }
 
     /**

@@ -106,7 +106,7 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
                 new Decision(
                         given.conflict(),
                         given.digest(),
-                        MergeResource.choice(given.take(), given.value()),
+                        ConflictViews.choice(given.take(), given.value()),
                         principal.actor(),
                         core.environment().clock().instant()));
     }

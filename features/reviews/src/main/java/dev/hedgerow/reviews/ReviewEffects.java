@@ -7,6 +7,7 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.stored.GraphQueries;
 import dev.hedgerow.core.stored.SavedQuery;
 import dev.hedgerow.graph.Commit.Difference;
@@ -322,6 +323,7 @@ final class ReviewEffects {
                 Checks.Result.PASSED,
                 Checks.changed(preview, before, all),
                 preview.describedSteps().stream().map(ReviewViews::schemaChange).toList(),
+                preview.datasets().stream().map(ValueTexts::escaped).toList(),
                 preview.schemaSteps().isEmpty()
                         ? List.of()
                         : broken(principal, before, preview.schema(), all),
@@ -340,6 +342,7 @@ final class ReviewEffects {
                 0,
                 List.of(new Violation(place, String.valueOf(reason.getMessage()))),
                 Checks.Result.PASSED,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

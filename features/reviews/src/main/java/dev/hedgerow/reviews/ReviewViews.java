@@ -96,6 +96,7 @@ final class ReviewViews {
                 effect.changedChecks(),
                 objection,
                 effect.schema(),
+                effect.datasets(),
                 effect.brokenQueries(),
                 others.stream().limit(BRANCHES_MAX).toList(),
                 others.size(),

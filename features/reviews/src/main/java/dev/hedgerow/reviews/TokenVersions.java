@@ -160,6 +160,7 @@ record TokenVersions(
         requireHead(request, preview.from());
         if (preview.counts().total() == 0
                 && preview.schemaSteps().isEmpty()
+                && preview.datasets().isEmpty()
                 && preview.inConflict() == 0) {
             return Result.of(new MergeOutcome.UpToDate(preview.into()));
         }

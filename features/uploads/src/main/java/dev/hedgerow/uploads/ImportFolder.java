@@ -1,7 +1,8 @@
 package dev.hedgerow.uploads;
 
+import dev.hedgerow.api.Import.LoadedImport;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.Proposal;
@@ -49,7 +50,7 @@ import java.util.stream.Stream;
  * <p>{@link #close} ends the running request at its next report of progress.
  */
 final class ImportFolder implements AutoCloseable {
-    private static final int FILES_MAX = 1_000;
+    static final int FILES_MAX = 1_000;
     private static final int NAME_MAX = ZipArchive.NAME_MAX;
     private static final long BYTES_MAX = 16L << 30;
     private static final int BUFFER = 1 << 16;
@@ -76,7 +77,7 @@ final class ImportFolder implements AutoCloseable {
 
     private Optional<Converted> proposal = Optional.empty();
     private Optional<Path> skipped = Optional.empty();
-    private Optional<ImportLoad.Loaded> loaded = Optional.empty();
+    private Optional<LoadedImport> loaded = Optional.empty();
     private String loadedInto = "";
     private volatile boolean ended;
     private volatile long usedAt;
@@ -101,15 +102,14 @@ final class ImportFolder implements AutoCloseable {
      * What a load needs of a proposal. The rest holds much memory.
      *
      * @param schema that the graph is to have
-     * @param tables for an open graph that exists
+     * @param refusals why the files cannot be loaded
      * @param base the schema that the branch had, if the proposal is for a graph that exists
      */
     record Converted(
             Schema schema,
-            Supplier<List<RowSource>> sources,
-            LoadRequest.Mode mode,
-            Optional<LoadRequest.Tables> tables,
-            Optional<Schema> base) {}
+            Optional<Schema> base,
+            ImportRequest.Files files,
+            List<Violation> refusals) {}
 
     static HedgerowException missing() {
         return HedgerowException.of(
@@ -417,7 +417,7 @@ final class ImportFolder implements AutoCloseable {
      *
      * @param target describes what gets the rows, and tells a repetition from another load
      */
-    ImportLoad.Loaded load(String target, Function<Converted, ImportLoad.Loaded> action) {
+    LoadedImport load(String target, Function<Converted, LoadedImport> action) {
         return change(() -> {
             if (loaded.isPresent() && !target.equals(loadedInto)) {
                 throw HedgerowException.of(

@@ -1,5 +1,7 @@
 package dev.hedgerow.uploads;
 
+import dev.hedgerow.api.Import.LoadImport;
+import dev.hedgerow.api.Import.LoadedImport;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.api.WriteResult;
@@ -9,150 +11,202 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphResource;
 import dev.hedgerow.core.catalog.SchemaResource;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.core.row.LoadEvents;
 import dev.hedgerow.core.row.LoadResource;
+import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.reviews.ConflictViews;
 import dev.hedgerow.reviews.ReviewResource;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.uploads.ImportFolder.Converted;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
  * Loads the rows of a proposal: into a new graph, into a branch, or on a new branch with a review.
  * If it fails or is cancelled, a new graph or branch is deleted again.
+ *
+ * @param draft the name for a new branch
  */
-final class ImportLoad {
+record ImportLoad(
+        Core core,
+        ReviewResource reviews,
+        Principal principal,
+        ImportFolder folder,
+        LoadImport request,
+        String draft,
+        Progress client) {
     private static final Duration CHECK = Duration.ofSeconds(1);
     private static final String CHANGE_SCHEMA = "change the schema for an import";
 
-    /** A crash leaves the branch of a preview for a day. */
-    private static final Lifetime TRIAL = new Lifetime(Optional.of(86_400), Optional.empty());
+    /** A crash leaves a temporary branch for a day. */
+    private static final Lifetime TEMPORARY = new Lifetime(Optional.of(86_400), Optional.empty());
 
-    private final Core core;
-    private final ReviewResource reviews;
-    private final Principal principal;
-    private final ImportFolder folder;
-    private final Request request;
-
-    /**
-     * @param branch of a graph that exists, which gets the rows
-     * @param draft the name for a new branch
-     * @param progress of the client
-     */
-    public record Request(
-            String graph, String branch, String draft, String message, Progress progress) {}
-
-    /**
-     * What was loaded.
-     *
-     * @param review the id of the review; empty for a new graph, and if no row differs
-     */
-    public record Loaded(WriteResult written, Optional<String> review) {}
-
-    ImportLoad(
-            Core core,
-            ReviewResource reviews,
-            Principal principal,
-            ImportFolder folder,
-            Request request) {
-        this.core = core;
-        this.reviews = reviews;
-        this.principal = principal;
-        this.folder = folder;
-        this.request = request;
+    LoadedImport run() {
+        boolean creates = request.create().orElse(false);
+        if (creates && (request.on().isPresent() || isPreview())) {
+            throw Call.invalid("'create' cannot be combined with 'on' or 'preview'");
+        }
+        if (request.overwrite().orElse(false)
+                && (request.policy().isPresent()
+                        || !request.resolutions().orElse(List.of()).isEmpty())) {
+            throw Call.invalid(
+                    "--overwrite leaves no conflicts, so it cannot be combined with --take or resolutions");
+        }
+        if (isPreview()) {
+            return folder.preview(checked(this::commit));
+        }
+        if (creates) {
+            return folder.load("the new graph " + request.graph(), checked(this::create));
+        }
+        return request.on().isPresent()
+                ? folder.load(request.graph() + "@" + branch(), checked(this::commit))
+                : folder.load("a new branch of " + request.graph(), checked(this::review));
     }
 
-    /** Creates the graph with the rows. */
-    public Loaded create() {
-        return folder.load(
-                "the new graph " + request.graph(),
-                proposal -> {
-                    GraphResource.Summary created =
-                            core.catalog()
-                                    .create(
-                                            principal,
-                                            request.graph(),
-                                            Schemas.print(proposal.schema()),
-                                            request.graph(),
-                                            Requirements.NONE,
-                                            Optional.empty());
-                    try {
-                        return core.branches()
-                                .asImport(
-                                        principal,
-                                        request.graph(),
-                                        Branch.MAIN,
-                                        progress ->
-                                                new Loaded(
-                                                        load(proposal, Branch.MAIN, progress),
-                                                        Optional.empty()));
-                    } catch (RuntimeException | Error e) {
-                        core.catalog().discard(principal, created);
-                        throw e;
-                    }
-                });
-    }
-
-    /** Commits the rows to a branch that exists. */
-    public Loaded commit() {
-        return folder.load(
-                request.graph() + "@" + request.branch(),
-                proposal ->
-                        new Loaded(
-                                write(
-                                        proposal,
-                                        request.branch(),
-                                        _ -> {},
-                                        changesSchema(proposal, request.branch())),
-                                Optional.empty()));
-    }
-
-    /**
-     * What {@link #commit} would change. Rows that need other types are tried on a branch, which is
-     * deleted again.
-     */
-    public Loaded preview() {
-        return folder.preview(proposal -> {
-            if (!changesSchema(proposal, request.branch()) || proposal.tables().isPresent()) {
-                return new Loaded(
-                        load(proposal, request.branch(), _ -> {}, true), Optional.empty());
+    private Function<Converted, LoadedImport> checked(Function<Converted, LoadedImport> load) {
+        return proposal -> {
+            if (!proposal.refusals().isEmpty()) {
+                throw HedgerowException.refused(
+                        Failure.ROWS_INVALID,
+                        "The import into %s would drop or guess values; nothing was written: %s"
+                                .formatted(request.graph(), proposal.refusals().getFirst()),
+                        proposal.refusals());
             }
-            String draft = request.draft();
-            core.branches()
-                    .create(
+            return load.apply(proposal);
+        };
+    }
+
+    private boolean isPreview() {
+        return request.preview().orElse(false);
+    }
+
+    private String branch() {
+        return Parameters.branch(request.on());
+    }
+
+    private String message() {
+        return request.message().orElse("Import files");
+    }
+
+    private LoadedImport create(Converted proposal) {
+        GraphResource.Summary created =
+                core.catalog()
+                        .create(
+                                principal,
+                                request.graph(),
+                                Schemas.print(proposal.schema()),
+                                request.graph(),
+                                Requirements.NONE,
+                                Optional.empty());
+        try {
+            return core.branches()
+                    .asImport(
                             principal,
                             request.graph(),
-                            draft,
-                            new ViewAddress.Head(request.branch()),
-                            Optional.of(TRIAL),
-                            _ -> false);
-            try {
-                migrate(proposal, draft, _ -> {});
-                return new Loaded(load(proposal, draft, _ -> {}, true), Optional.empty());
-            } finally {
-                delete(draft);
-            }
-        });
+                            Branch.MAIN,
+                            progress -> load(proposal, Branch.MAIN, progress));
+        } catch (RuntimeException | Error e) {
+            core.catalog().discard(principal, created);
+            throw e;
+        }
     }
 
     /**
-     * Whether the branch needs the schema of the proposal, which the caller may then give it.
+     * Rows that need another schema go to a temporary branch, whose merge commits both together.
+     */
+    private LoadedImport commit(Converted proposal) {
+        Graph graph = graph(branch());
+        if (!changesSchema(proposal, branch())) {
+            return load(proposal, branch(), _ -> {});
+        }
+        core.branches()
+                .create(
+                        principal,
+                        request.graph(),
+                        draft,
+                        new ViewAddress.Head(branch()),
+                        Optional.of(TEMPORARY),
+                        _ -> false);
+        try {
+            LoadedImport loaded = migrateAndLoad(proposal, _ -> {});
+            WriteResult written = loaded.written();
+            String commit = isPreview() ? graph.head(branch()).toString() : merge(graph);
+            return with(
+                    loaded,
+                    new WriteResult(
+                            written.graph(),
+                            branch(),
+                            commit,
+                            written.counts(),
+                            false,
+                            written.preview(),
+                            written.diff(),
+                            written.read(),
+                            written.schema(),
+                            written.queries()),
+                    Optional.empty());
+        } finally {
+            deleteDraft();
+        }
+    }
+
+    private String merge(Graph graph) {
+        MergeRequest merge =
+                MergeRequest.of(draft, branch(), principal.actor())
+                        .message(message())
+                        .inCommit(core.authorizer().guard(principal, graph, branch()).ofMerge());
+        MergeOutcome outcome =
+                core.engine()
+                        .merge(
+                                principal.origin(),
+                                principal.account(),
+                                graph,
+                                merge,
+                                _ -> folder.checkOpen());
+        if (outcome instanceof MergeOutcome.Conflicts) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "Imported rows of '%s' changed during the import; nothing was written: import again"
+                            .formatted(branch()));
+        }
+        return ConflictViews.written(graph, branch(), outcome).commit();
+    }
+
+    /** A caller who needs a review can still see a preview. */
+    private Graph graph(String branch) {
+        return isPreview() && request.on().isEmpty()
+                ? core.authorizer()
+                        .graph(principal, Privilege.READ, LoadResource.LOAD_ROWS, request.graph())
+                : core.authorizer()
+                        .commit(principal, LoadResource.LOAD_ROWS, request.graph(), branch);
+    }
+
+    /**
+     * Whether the branch needs the schema of the proposal.
      *
      * @throws HedgerowException WRONG_STATE if that would undo a change since the proposal
      */
-    private boolean changesSchema(ImportFolder.Converted proposal, String branch) {
+    private boolean changesSchema(Converted proposal, String branch) {
         String wanted = Schemas.print(proposal.schema());
         String base = proposal.base().map(Schemas::print).orElse(wanted);
         String now =
@@ -167,108 +221,93 @@ final class ImportLoad {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "The schema of %s@%s is not that of the proposal any more: import the files again"
-                            .formatted(request.graph(), branch));
+                            .formatted(request.graph(), branch()));
         }
-        var _ =
-                core.authorizer()
-                        .change(
-                                principal,
-                                Privilege.SCHEMA,
-                                CHANGE_SCHEMA,
-                                request.graph(),
-                                branch);
+        if (request.on().isPresent()) {
+            var _ =
+                    core.authorizer()
+                            .change(
+                                    principal,
+                                    Privilege.SCHEMA,
+                                    CHANGE_SCHEMA,
+                                    request.graph(),
+                                    branch);
+        }
         return true;
     }
 
-    /**
-     * A typed graph needs its types first. An open one notes the import last, so that a bad file
-     * changes nothing.
-     */
-    private WriteResult write(
-            ImportFolder.Converted proposal,
-            String branch,
-            LongConsumer progress,
-            boolean changesSchema) {
-        if (changesSchema && proposal.tables().isEmpty()) {
-            migrate(proposal, branch, progress);
-        }
-        WriteResult written = load(proposal, branch, progress);
-        if (changesSchema && proposal.tables().isPresent()) {
-            Schema now =
-                    core.authorizer()
-                            .graph(principal, Privilege.READ, CHANGE_SCHEMA, request.graph())
-                            .schema(branch);
-            migrate(
-                    OpenImport.withNotesOf(proposal.schema(), now),
-                    Optional.of(now.version()),
-                    branch,
-                    progress);
-        }
-        return written;
-    }
-
     /** Writes the rows to a new branch of the graph, and asks for its merge into main. */
-    public Loaded update() {
-        return folder.load(
-                "a new branch of " + request.graph(),
-                proposal -> {
-                    String branch = request.draft();
-                    core.branches().create(principal, request.graph(), branch, ViewAddress.MAIN);
-                    try {
-                        return core.branches()
-                                .asImport(
-                                        principal,
-                                        request.graph(),
-                                        branch,
-                                        progress -> propose(proposal, branch, progress));
-                    } catch (RuntimeException | Error e) {
-                        delete(branch);
-                        throw e;
-                    }
-                });
+    private LoadedImport review(Converted proposal) {
+        core.branches().create(principal, request.graph(), draft, ViewAddress.MAIN);
+        try {
+            return core.branches()
+                    .asImport(
+                            principal,
+                            request.graph(),
+                            draft,
+                            progress -> openReview(migrateAndLoad(proposal, progress)));
+        } catch (RuntimeException | Error e) {
+            deleteDraft();
+            throw e;
+        }
     }
 
-    private Loaded propose(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
-        WriteResult written =
-                write(
-                        proposal,
-                        branch,
-                        progress,
-                        proposal.base().isEmpty() || changesSchema(proposal, branch));
-        if (written.counts().isEmpty()) {
-            delete(branch);
-            return new Loaded(written, Optional.empty());
+    private LoadedImport openReview(LoadedImport loaded) {
+        if (!loaded.changesDataset() && loaded.written().schema().isEmpty()) {
+            deleteDraft();
+            return loaded;
         }
+        String edits =
+                loaded.keptEdits() + loaded.overwrittenEdits() == 0
+                        ? ""
+                        : "\n\nRows with manual edits: %,d overwritten, %,d kept."
+                                .formatted(loaded.overwrittenEdits(), loaded.keptEdits());
         var review =
                 new ReviewResource.OpenRequest(
-                        branch, Branch.MAIN, Optional.empty(), request.message());
-        return new Loaded(
-                written,
+                        draft, Branch.MAIN, Optional.empty(), message() + edits);
+        return with(
+                loaded,
+                loaded.written(),
                 Optional.of(
                         reviews.open(principal, request.graph(), review, Optional.empty()).id()));
     }
 
-    private void delete(String branch) {
-        var _ = core.branches().delete(principal, request.graph(), branch, Optional.empty());
+    private static LoadedImport with(
+            LoadedImport loaded, WriteResult written, Optional<String> review) {
+        return new LoadedImport(
+                written,
+                review,
+                loaded.keptEdits(),
+                loaded.overwrittenEdits(),
+                loaded.changesDataset());
     }
 
-    private void migrate(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
-        migrate(proposal.schema(), Optional.empty(), branch, progress);
+    private void deleteDraft() {
+        var _ = core.branches().delete(principal, request.graph(), draft, Optional.empty());
     }
 
-    private void migrate(
-            Schema wanted, Optional<Integer> ifVersion, String branch, LongConsumer progress) {
-        var schema =
-                new SchemaResource.Change(
-                        branch, Schemas.print(wanted), request.graph(), ifVersion, false);
-        Optional<Operation> operation =
-                core.schemas()
-                        .apply(principal, request.graph(), schema, Optional.empty())
-                        .operation();
-        if (operation.isEmpty()) {
-            return;
+    private LoadedImport migrateAndLoad(Converted proposal, LongConsumer progress) {
+        List<String> steps = List.of();
+        if (proposal.base().isEmpty() || changesSchema(proposal, draft)) {
+            var plan =
+                    core.schemas()
+                            .apply(
+                                    principal,
+                                    request.graph(),
+                                    new SchemaResource.Change(
+                                            draft,
+                                            Schemas.print(proposal.schema()),
+                                            request.graph()),
+                                    Optional.empty());
+            plan.operation()
+                    .ifPresent(operation -> await(new OperationId(operation.id()), progress));
+            steps = plan.steps();
         }
-        var id = new OperationId(operation.get().id());
+        LoadedImport loaded = load(proposal, draft, progress);
+        return with(loaded, loaded.written().with(steps), Optional.empty());
+    }
+
+    private void await(OperationId id, LongConsumer progress) {
         try (Store.Watch watch = core.operationResource().watch(principal, id)) {
             Operation change = core.operationResource().show(principal, id);
             while (!change.ended()) {
@@ -286,58 +325,76 @@ final class ImportLoad {
         }
     }
 
-    private WriteResult load(
-            ImportFolder.Converted proposal, String branch, LongConsumer progress) {
-        return load(proposal, branch, progress, false);
+    private LoadedImport load(Converted proposal, String branch, LongConsumer progress) {
+        Graph graph = graph(branch);
+        var resolutions = new LinkedHashMap<String, MergeRequest.Resolution>();
+        request.resolutions()
+                .orElse(List.of())
+                .forEach(each ->
+                        resolutions.put(
+                                each.entity() + each.property().map("."::concat).orElse(""),
+                                ConflictViews.choice(each.take(), each.value())));
+        var merge =
+                new ImportRequest(
+                        proposal.files(),
+                        request.overwrite().orElse(false),
+                        resolutions,
+                        request.policy().flatMap(ConflictViews::policy),
+                        isPreview());
+        List<RowSource> sources = proposal.files().sources().get();
+        var events = new LoadEvents(client, sources, core.environment().clock());
+        sources.forEach(RowSource::close);
+        var load =
+                new LoadResource.Load(
+                        branch,
+                        List.of(),
+                        message(),
+                        Optional.empty(),
+                        reports(events, progress),
+                        LoadRequest.Mode.MERGE);
+        Function<LoadRequest, ImportRequest.Imported> work =
+                commit ->
+                        switch (graph.importFiles(commit, merge)) {
+                            case ImportRequest.Imported done -> done;
+                            case ImportRequest.Conflicted(var conflicts) ->
+                                    throw ConflictViews.refused(conflicts);
+                        };
+        ImportRequest.Imported done =
+                isPreview()
+                        ? core.loads().charged(principal, graph, load, Optional.empty(), work)
+                        : core.loads().write(principal, graph, load, work);
+        var committed =
+                new WriteOutcome.Committed(done.effect().head(), done.effect().counts(), false);
+        if (!isPreview()) {
+            core.queries().warmAfterLoad(graph, branch, committed, events::buildsColumns);
+        }
+        WriteResult written =
+                isPreview()
+                        ? RowViews.previewed(graph, branch, done.effect())
+                        : RowViews.written(graph, branch, committed);
+        return new LoadedImport(
+                written.withRead(events.rowsRead()),
+                Optional.empty(),
+                done.keptEdits(),
+                done.overwrittenEdits(),
+                done.changesDataset());
     }
 
-    private WriteResult load(
-            ImportFolder.Converted proposal,
-            String branch,
-            LongConsumer progress,
-            boolean isPreview) {
-        List<RowSource> sources = proposal.sources().get();
-        var read = new AtomicLong();
-        var events = new LoadEvents(request.progress(), sources, core.environment().clock());
-        var reports =
-                new LoadRequest.Progress() {
-                    @Override
-                    public void at(long rows, long bytes) {
-                        folder.checkOpen();
-                        read.set(rows);
-                        progress.accept(rows);
-                        events.at(rows, bytes);
-                    }
+    private LoadRequest.Progress reports(LoadEvents events, LongConsumer operation) {
+        return new LoadRequest.Progress() {
+            @Override
+            public void at(long rows, long bytes) {
+                folder.checkOpen();
+                operation.accept(rows);
+                events.at(rows, bytes);
+            }
 
-                    @Override
-                    public void written(long rows, long total, long bytes) {
-                        folder.checkOpen();
-                        progress.accept(total);
-                        events.written(rows, total, bytes);
-                    }
-
-                    @Override
-                    public void buildsColumns() {
-                        events.buildsColumns();
-                    }
-                };
-        try {
-            var load =
-                    new LoadResource.Load(
-                            branch,
-                            sources,
-                            request.message(),
-                            Optional.empty(),
-                            reports,
-                            proposal.mode(),
-                            proposal.tables());
-            WriteResult written =
-                    isPreview
-                            ? core.loads().preview(principal, request.graph(), load)
-                            : core.loads().load(principal, request.graph(), load);
-            return written.withRead(read.get());
-        } finally {
-            sources.forEach(RowSource::close);
-        }
+            @Override
+            public void written(long rows, long total, long bytes) {
+                folder.checkOpen();
+                operation.accept(total);
+                events.written(rows, total, bytes);
+            }
+        };
     }
 }

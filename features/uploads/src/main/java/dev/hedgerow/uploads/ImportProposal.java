@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param schema in the schema language
  * @param problems rows that cannot be loaded as they are
  * @param losses the problems by which a load would drop or guess values
- * @param positional the types whose rows are identified by their position in a file
  * @param unused files without rows, and those for which the schema has no type
  * @param queries Cypher queries for the graph, the best ones first
  * @param samples the first rows of each file, for up to 200 files
@@ -25,7 +24,6 @@ public record ImportProposal(
         List<ProposedTable> tables,
         List<RowProblem> problems,
         List<RowProblem> losses,
-        List<String> positional,
         List<String> unused,
         List<String> queries,
         Map<String, List<Map<String, @Nullable Object>>> samples,

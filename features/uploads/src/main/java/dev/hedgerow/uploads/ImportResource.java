@@ -7,12 +7,12 @@ import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.api.Import.ImportEnded;
 import dev.hedgerow.api.Import.ImportFile;
 import dev.hedgerow.api.Import.LoadImport;
-import dev.hedgerow.api.Import.LoadedImport;
 import dev.hedgerow.api.ImportEndpoints;
 import dev.hedgerow.api.ImportEndpoints.LoadImportRequest;
 import dev.hedgerow.api.ImportEndpoints.OfImport;
 import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
 import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
@@ -22,30 +22,27 @@ import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Progress;
 import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
-import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.core.row.LoadResource;
+import dev.hedgerow.core.row.RowViews;
+import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.GraphRows;
-import dev.hedgerow.imports.ImportOptions;
-import dev.hedgerow.imports.ImportOptions.MissingNodes;
-import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ZipArchive;
-import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Platform;
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.reviews.ReviewResource;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -57,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +64,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ImportResource {
     private static final String ACTION = "import files";
+    private static final String DELETE_DATASET = "delete a dataset";
     private static final Duration ANALYSIS_MAX = Duration.ofHours(1);
     private static final int ID_MAX = 64;
     private static final int SAMPLE = 5;
@@ -90,6 +89,10 @@ final class ImportResource {
 
     List<Route> routes() {
         return List.of(
+                Route.of(ImportEndpoints.LIST_DATASETS, this::listDatasets),
+                Route.of(ImportEndpoints.DELETE_DATASET, this::deleteDataset)
+                        .needs(Privilege.WRITE, DELETE_DATASET)
+                        .onlyCommits(),
                 Route.of(ImportEndpoints.SEND_IMPORT_FILE, this::receive)
                         .needs(Privilege.WRITE, ACTION)
                         .unaudited("Only temporary files change"),
@@ -104,6 +107,55 @@ final class ImportResource {
                 Route.of(ImportEndpoints.END_IMPORT, this::end)
                         .needs(Privilege.WRITE, ACTION)
                         .unaudited("Only temporary files change"));
+    }
+
+    private Import.Datasets listDatasets(Call call, ImportEndpoints.ListDatasetsRequest request) {
+        Graph graph =
+                core.authorizer()
+                        .graph(call.principal(), Privilege.READ, "list datasets", request.graph());
+        try (GraphView view = graph.view(new ViewAddress.Head(Parameters.branch(request.on())))) {
+            return new Import.Datasets(
+                    graph.entry().name(),
+                    view.datasets().stream().map(ImportResource::view).toList());
+        }
+    }
+
+    private static Import.Dataset view(Dataset dataset) {
+        return new Import.Dataset(
+                dataset.name(),
+                dataset.tables().stream()
+                        .filter(table -> !table.key().isEmpty() || !table.files().isEmpty())
+                        .map(table ->
+                                new Import.DatasetTable(
+                                        table.name(),
+                                        table.isOfNodes(),
+                                        table.key(),
+                                        table.files()))
+                        .toList());
+    }
+
+    private WriteResult deleteDataset(Call call, ImportEndpoints.DeleteDatasetRequest request) {
+        String branch = Parameters.branch(request.on());
+        Graph graph =
+                core.authorizer().commit(call.principal(), DELETE_DATASET, request.graph(), branch);
+        String name = DatasetMapping.checkedName(request.dataset());
+        var load =
+                new LoadResource.Load(
+                        branch,
+                        List.of(),
+                        "Delete dataset " + name,
+                        call.key(),
+                        (_, _) -> {},
+                        LoadRequest.Mode.MERGE);
+        return RowViews.written(
+                graph,
+                branch,
+                core.loads()
+                        .write(
+                                call.principal(),
+                                graph,
+                                load,
+                                commit -> graph.deleteDataset(commit, name)));
     }
 
     private static String id(String id) {
@@ -168,14 +220,34 @@ final class ImportResource {
             Principal principal, ImportChoices body, ImportFolder folder, Progress client) {
         body.sent().ifPresent(folder::requireReceived);
         var progress = new ProposalProgress(folder, client, core.environment().clock());
-        boolean isCsv =
-                body.files().orElse(Map.of()).values().stream()
-                        .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
-        return folder.format()
-                .filter(format ->
-                        !(isCsv && format.canBeTable()) || isSeparated(format, body, folder))
-                .map(format -> proposedGraph(principal, format, body, folder, progress))
-                .orElseGet(() -> proposedTables(principal, body, folder, progress));
+        // The import changes the head, whatever is released.
+        Optional<GraphView> view =
+                body.graph()
+                        .map(graph ->
+                                core.authorizer()
+                                        .graph(principal, Privilege.READ, ACTION, graph)
+                                        .view(new ViewAddress.Head(Parameters.branch(body.on()))));
+        try {
+            var mapping = new DatasetMapping(body, view);
+            boolean isCsv =
+                    body.files().orElse(Map.of()).values().stream()
+                            .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
+            boolean isKnownTable =
+                    folder.paths().stream()
+                            .anyMatch(file ->
+                                    mapping.tableOf(String.valueOf(file.getFileName()))
+                                            .isPresent());
+            return folder.format()
+                    .filter(format ->
+                            !format.canBeTable()
+                                    || (!isKnownTable
+                                            && (!isCsv || isSeparated(format, body, folder))))
+                    .map(format ->
+                            proposedGraph(principal, format, body, mapping, folder, progress))
+                    .orElseGet(() -> proposedTables(body, mapping, folder, progress));
+        } finally {
+            view.ifPresent(GraphView::close);
+        }
     }
 
     /** Whether the files are edge lists, and the choices name only their separators. */
@@ -201,12 +273,24 @@ final class ImportResource {
             Principal principal,
             GraphFormat format,
             ImportChoices body,
+            DatasetMapping mapping,
             ImportFolder folder,
             InputFile.Progress progress) {
         requireNoDecisions(format, body, folder);
-        Optional<OpenImport> existing = openGraph(principal, format, body);
-        String first = folder.use(() -> folder.nameOf(folder.paths().getFirst()));
-        String source = body.source().or(() -> folder.archiveOf(first)).orElse(first);
+        if (mapping.isForTypedGraph()) {
+            throw Call.invalid(
+                    "The files are %s, which only an open graph takes, and %s is typed: choose a name that is free"
+                            .formatted(format.title(), body.graph().orElseThrow()));
+        }
+        List<String> names =
+                folder.paths().stream()
+                        .map(folder::nameOf)
+                        .map(name -> folder.archiveOf(name).orElse(name))
+                        .toList();
+        Function<Path, Optional<Character>> separator =
+                file ->
+                        separator(file, body, folder)
+                                .or(() -> mapping.separatorOf(names.getFirst()));
         GraphRows read =
                 folder.proposeAny(
                         (files, rows) ->
@@ -219,17 +303,11 @@ final class ImportResource {
                                                         rows,
                                                         progress,
                                                         folder::isCancelled)
-                                                : format.read(
-                                                        files,
-                                                        file -> separator(file, body, folder),
-                                                        rows,
-                                                        progress),
-                                        existing.isPresent()),
+                                                : format.read(files, separator, rows, progress),
+                                        body.graph().isPresent()),
                         made ->
-                                existing.map(graph -> graph.update(made, source, mode(body)))
-                                        .orElseGet(() ->
-                                                new OpenImport(made.schema(), by(body))
-                                                        .creation(made, source)));
+                                mapping.converted(
+                                        made, names, separator.apply(folder.paths().getFirst())));
         var graph =
                 new Import.ProposedGraph(
                         read.format(),
@@ -237,14 +315,9 @@ final class ImportResource {
                         read.relationships(),
                         read.labels(),
                         read.types(),
-                        Stream.concat(
-                                        read.notes().stream(),
-                                        existing.stream()
-                                                .flatMap(each -> each.leftOut(read).stream()))
-                                .toList());
+                        Stream.concat(read.notes().stream(), mapping.leftOut(read)).toList());
         return new ImportProposal(
                 folder.schema(),
-                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -254,23 +327,10 @@ final class ImportResource {
                 Optional.of(graph));
     }
 
-    /** The graph that gets files of a format; empty for a new one. */
-    private Optional<OpenImport> openGraph(
-            Principal principal, GraphFormat format, ImportChoices body) {
-        Optional<Schema> schema = current(principal, body);
-        if (schema.filter(each -> !each.isOpen()).isPresent()) {
-            throw Call.invalid(
-                    "The files are %s, which only an open graph takes, and %s is typed: choose a name that is free"
-                            .formatted(format.title(), body.graph().orElseThrow()));
-        }
-        return schema.map(each -> new OpenImport(each, by(body)));
-    }
-
     private static void requireNoDecisions(
             GraphFormat format, ImportChoices body, ImportFolder folder) {
         if (!(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
                 || body.schema().isPresent()
-                || (body.sync().orElse(false) && body.graph().isEmpty())
                 || !body.nulls().orElse(List.of()).isEmpty()
                 || body.decimalMark().isPresent()
                 || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
@@ -291,65 +351,21 @@ final class ImportResource {
         return read;
     }
 
-    /** The schema of the branch that gets the rows; empty for a new graph. */
-    private Optional<Schema> current(Principal principal, ImportChoices body) {
-        return body.graph()
-                .map(graph ->
-                        core.authorizer()
-                                .graph(principal, Privilege.READ, ACTION, graph)
-                                .schema(Parameters.branch(body.on())));
-    }
-
-    private static Map<String, String> by(ImportChoices body) {
-        return body.by().orElse(Map.of());
-    }
-
-    private static LoadRequest.Mode mode(ImportChoices body) {
-        return body.sync().orElse(false) ? LoadRequest.Mode.SYNC : LoadRequest.Mode.MERGE;
-    }
-
-    private ImportProposal proposedTables(
-            Principal principal,
+    private static ImportProposal proposedTables(
             ImportChoices body,
+            DatasetMapping mapping,
             ImportFolder folder,
             InputFile.Progress progress) {
         body.files().orElse(Map.of()).forEach(ImportResource::checkArchive);
-        Optional<Schema> current = current(principal, body);
-        Optional<OpenImport> open =
-                current.filter(Schema::isOpen).map(schema -> new OpenImport(schema, by(body)));
-        if (body.source().isPresent()) {
-            throw Call.invalid(
-                    "A sync of tables covers only their own labels and types: leave the source out");
-        }
-        if (open.isPresent() ? body.schema().isPresent() : !by(body).isEmpty()) {
-            throw Call.invalid(
-                    open.isPresent()
-                            ? "An open graph takes tables without a schema: leave that out"
-                            : "Tables become a typed graph, whose schema has their keys: leave --by out");
-        }
         Proposal proposal =
                 folder.propose(
-                        (paths, rows) -> {
-                            List<InputFile> files =
-                                    paths.stream()
-                                            .map(path -> input(path, folder, body, progress))
-                                            .toList();
-                            return open.isPresent()
-                                    ? Proposal.of(
-                                            files.stream().map(open.get()::keyed).toList(),
-                                            options(body, Optional.empty()),
-                                            rows)
-                                    : typed(principal, body, files, rows);
-                        },
-                        made ->
-                                open.map(graph -> graph.update(made, mode(body)))
-                                        .orElseGet(() ->
-                                                new ImportFolder.Converted(
-                                                        made.schema(),
-                                                        made.rows(),
-                                                        mode(body),
-                                                        Optional.empty(),
-                                                        current)));
+                        (paths, rows) ->
+                                mapping.propose(
+                                        paths.stream()
+                                                .map(path -> input(path, folder, body, progress))
+                                                .toList(),
+                                        rows),
+                        mapping::converted);
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
         proposal.inputs().stream()
                 .limit(SAMPLED_FILES_MAX)
@@ -359,46 +375,10 @@ final class ImportResource {
                 proposal.tables(),
                 proposal.problems(),
                 proposal.losses(),
-                proposal.positionalTypes(),
                 proposal.unused(),
                 proposal.queries(),
                 samples,
                 Optional.empty());
-    }
-
-    private Proposal typed(
-            Principal principal, ImportChoices body, List<InputFile> files, Path rows) {
-        Optional<Schema> given = body.schema().map(text -> Schemas.parse("schema", text));
-        if (body.graph().isEmpty()) {
-            ImportOptions options = options(body, Optional.empty());
-            return given.isPresent()
-                    ? Proposal.of(files, given.get(), options, rows)
-                    : Proposal.of(files, options, rows);
-        }
-        Path export = rows.resolve("current.jsonl");
-        Schema own =
-                ResourceAccount.current()
-                        .offCpu(() ->
-                                export(
-                                        principal,
-                                        body.graph().orElseThrow(),
-                                        Parameters.branch(body.on()),
-                                        export));
-        return Proposal.of(files, given.orElse(own), options(body, Optional.of(export)), rows);
-    }
-
-    private static ImportOptions options(ImportChoices body, Optional<Path> export) {
-        return new ImportOptions(
-                body.repeated()
-                        .map(Enum::name)
-                        .map(RepeatedKeys::valueOf)
-                        .orElse(RepeatedKeys.LAST),
-                body.missing()
-                        .map(Enum::name)
-                        .map(MissingNodes::valueOf)
-                        .orElse(MissingNodes.CREATE),
-                body.sync().orElse(false),
-                export);
     }
 
     private static InputFile input(
@@ -487,22 +467,6 @@ final class ImportResource {
                 choice.flatMap(FileChoice::skipBadRows).orElse(false));
     }
 
-    /** Writes the rows of a graph to a file. Returns its schema. */
-    private Schema export(Principal principal, String graph, String branch, Path file) {
-        try (var writer =
-                new RowWriter(new BufferedOutputStream(DiskClaim.create(file)), "export")) {
-            // The import changes the head, whatever is released.
-            var head = core.rows().pin(principal, graph, new ViewAddress.Head(branch), false);
-            core.rows().export(principal, graph, head, writer);
-            try (var view =
-                    core.authorizer().graph(principal, Privilege.READ, ACTION, graph).view(head)) {
-                return view.schema();
-            }
-        } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "The rows of %s cannot be written".formatted(graph));
-        }
-    }
-
     private Reply load(Call call, LoadImportRequest request) {
         Principal principal = call.principal();
         LoadImport body = request.body();
@@ -517,33 +481,16 @@ final class ImportResource {
                                     grant ->
                                             !grant.ids().isEmpty()
                                                     || grant.includesName(body.graph()));
-                    var load =
-                            new ImportLoad(
+                    return new ImportLoad(
                                     core,
                                     reviews,
                                     principal,
                                     folder,
-                                    new ImportLoad.Request(
-                                            body.graph(),
-                                            Parameters.branch(body.on()),
-                                            prefix + "import-" + shortId(),
-                                            body.message().orElse("Import files"),
-                                            progress));
-                    ImportLoad.Loaded loaded = run(load, body);
-                    return new LoadedImport(loaded.written(), loaded.review());
+                                    body,
+                                    prefix + "import-" + shortId(),
+                                    progress)
+                            .run();
                 });
-    }
-
-    private static ImportLoad.Loaded run(ImportLoad load, LoadImport body) {
-        boolean creates = body.create().orElse(false);
-        boolean previews = body.preview().orElse(false);
-        if (body.on().isPresent() ? creates : previews) {
-            throw Call.invalid("'preview' needs the branch in 'on', and 'create' cannot have one");
-        }
-        if (body.on().isPresent()) {
-            return previews ? load.preview() : load.commit();
-        }
-        return creates ? load.create() : load.update();
     }
 
     /** Random characters, for the name of a branch that people read. */

@@ -9,6 +9,7 @@ import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.imports.SchemaEdit;
+import dev.hedgerow.imports.StoredRows;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
@@ -147,7 +148,7 @@ public final class FileSnapshot implements AutoCloseable {
                         ImportOptions.RepeatedKeys.LAST,
                         ImportOptions.MissingNodes.CREATE,
                         true,
-                        Optional.of(Files.createFile(folder.resolve("graph.jsonl"))));
+                        Optional.of(StoredRows.NONE));
         Proposal found =
                 previous.names().isEmpty()
                         ? Proposal.of(inputs, ImportOptions.DEFAULT, rows)

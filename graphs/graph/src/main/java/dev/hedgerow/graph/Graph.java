@@ -9,6 +9,7 @@ import dev.hedgerow.graph.branch.FeedReader;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.Tags;
 import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.dataset.Importer;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.merge.Differences;
@@ -253,6 +254,30 @@ public final class Graph {
         } catch (HedgerowException e) {
             throw SchemaAdvice.addressed(e, entry.name(), request.branch());
         }
+    }
+
+    /**
+     * Merges files into a branch, as one commit that also updates their dataset.
+     *
+     * @param load names the branch, message and actor, and receives the progress; it has no sources
+     * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID; WRONG_STATE if the mapping has
+     *     changed since the files were read; like {@link #load}
+     */
+    public ImportRequest.Outcome importFiles(LoadRequest load, ImportRequest request) {
+        ImportRequest.Outcome outcome = new Importer(graphContext).run(load, request);
+        return request.isPreview() ? outcome : graphContext.written(load.branch(), outcome);
+    }
+
+    /**
+     * Deletes the mapping and baseline of a dataset, as one commit. Its nodes and relationships
+     * stay.
+     *
+     * @param load as for {@link #importFiles}
+     * @throws dev.hedgerow.kernel.HedgerowException NOT_FOUND
+     */
+    public WriteOutcome.Committed deleteDataset(LoadRequest load, String dataset) {
+        return graphContext.written(
+                load.branch(), new Importer(graphContext).delete(load, dataset));
     }
 
     /**

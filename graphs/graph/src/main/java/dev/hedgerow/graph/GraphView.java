@@ -1,9 +1,11 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.files.ColumnSink;
+import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.index.Finder;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -39,6 +41,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -158,7 +162,7 @@ public final class GraphView implements AutoCloseable {
                         branchOverlay,
                         after,
                         ref -> {
-                            if (schema().find(ref.type()).isPresent()) {
+                            if (!ref.isHidden() && schema().find(ref.type()).isPresent()) {
                                 Optional.of(rowMapper.key(ref))
                                         .filter(condition)
                                         .ifPresent(found::add);
@@ -389,6 +393,27 @@ public final class GraphView implements AutoCloseable {
             edges(type).forEach(edge -> writer.write(rowMapper.row(edge)));
         }
         return writer.rows() - before;
+    }
+
+    /** The datasets, ordered by name. */
+    public List<Dataset> datasets() {
+        try (var datasets = new Datasets(context, branchOverlay, rowMapper)) {
+            return datasets.list();
+        }
+    }
+
+    /**
+     * Passes the rows to which the files of a dataset can refer: those that it has imported, as it
+     * last read them, and the other rows of the graph.
+     *
+     * @param types of nodes or edges. An open graph passes only nodes, with a label as their type
+     * @param action also receives whether a sync of the row's table can delete it
+     */
+    public void eachImportTarget(
+            String dataset, Set<String> types, BiConsumer<Row, Boolean> action) {
+        try (var datasets = new Datasets(context, branchOverlay, rowMapper)) {
+            datasets.eachTarget(dataset, types, action);
+        }
     }
 
     private static int page(int limit) {

@@ -90,33 +90,15 @@ public record LoadRequest(
      * nodes of one label. Its values are those of {@code OpenValues.ofCell}.
      *
      * @param keys by label or relationship type, the property that identifies an entity. For a
-     *     label, the default is that of its uniqueness constraint, or else {@code id}.
+     *     label, the default is the key of a dataset, that of its uniqueness constraint, or else
+     *     {@code id}.
      * @param textFiles the names of the sources that have only texts, whose types are inferred by
      *     column
-     * @param snapshot if the sources have a graph instead of tables
      */
-    public record Tables(
-            Map<String, String> keys, List<String> textFiles, Optional<Snapshot> snapshot) {
+    public record Tables(Map<String, String> keys, List<String> textFiles) {
         public Tables {
             keys = Collections.unmodifiableMap(new TreeMap<>(keys));
             textFiles = List.copyOf(textFiles);
-        }
-    }
-
-    /**
-     * A graph as stored rows, whose ids only connect its relationships with its nodes. A node is
-     * found by the key of one of its labels, for which there is no default. A row replaces all
-     * properties, and parallel relationships without a key are compared as a multiset.
-     *
-     * @param labels those of the rows, and any others that a sync covers
-     * @param types of relationships, likewise
-     * @param typeKeys the keys of relationship types, which can have the names of labels
-     */
-    public record Snapshot(List<String> labels, List<String> types, Map<String, String> typeKeys) {
-        public Snapshot {
-            typeKeys = Collections.unmodifiableMap(new TreeMap<>(typeKeys));
-            labels = labels.stream().distinct().sorted().toList();
-            types = types.stream().distinct().sorted().toList();
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  * @param schema the schema after the merge; a new version if both branches changed it
  * @param describedSteps how that differs from the target's current schema, by the numbers of types
  *     and properties
+ * @param datasets with visible changes, how the merge changes what later imports do, in sentences
  * @param counts the changes without a conflict
  * @param recreated those of the {@linkplain Page#isVisible visible} changes that are {@linkplain
  *     Change#isRecreated recreated} entities
@@ -38,6 +39,7 @@ public record MergePreview(
         CommitTimestamp into,
         Schema schema,
         List<DescribedStep> describedSteps,
+        List<String> datasets,
         Counts counts,
         Counts recreated,
         List<Change> changes,
@@ -55,6 +57,7 @@ public record MergePreview(
                 into,
                 schema,
                 describedSteps,
+                datasets,
                 counts,
                 recreated,
                 changes.stream().filter(isListed).toList(),
@@ -83,6 +86,7 @@ public record MergePreview(
     public long metadataBytes() {
         return schema.heapBytes()
                 + HeapSize.of(violations)
+                + HeapSize.of(datasets)
                 + describedSteps.stream().mapToLong(step -> 100 + HeapSize.of(step.text())).sum();
     }
 

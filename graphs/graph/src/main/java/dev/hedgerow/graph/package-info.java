@@ -54,6 +54,7 @@
  *                                            stamp up to which its versions stay
  * graph 'bm' holder branch                   the same stamp, while only the holder's history reads it
  * graph 'bh' name                            the row of a branch while its graph is deleted
+ * graph 'fi'                                 written by the import whose commit is an initial baseline
  * graph 'hk'                                 the secret key of id(): two numbers
  * graph 'ee'                                 counter: the epoch, which grows when old commits change
  * graph 'ef'                                 fencing token of erasures

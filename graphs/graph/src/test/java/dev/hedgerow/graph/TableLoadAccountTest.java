@@ -79,7 +79,7 @@ final class TableLoadAccountTest {
         RowSource source = Csv.of(layout, new ByteArrayInputStream(csv), OptionalLong.empty());
         Map<String, String> keys =
                 layout.shape() == CsvLayout.Shape.EDGE ? Map.of("R", "n") : Map.of();
-        var tables = new LoadRequest.Tables(keys, List.of(source.name()), Optional.empty());
+        var tables = new LoadRequest.Tables(keys, List.of(source.name()));
         var request = LoadRequest.of("main", List.of(source), "ann").ofTables(Optional.of(tables));
         var account = new Account();
         var _ = account.bind(() -> test.graph.load(request).orThrow());

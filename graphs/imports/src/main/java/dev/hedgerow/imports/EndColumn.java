@@ -15,6 +15,7 @@ import dev.hedgerow.schema.ValueType;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -115,12 +116,16 @@ final class EndColumn {
                     }
                 };
         current.ifPresent(graph ->
-                graph.read(row -> {
-                    if (row instanceof Row.NodeRow node
-                            && node.type().equals(end.target().name())) {
-                        add.accept(node.values().get(key.name()), node.values().get(by.name()));
-                    }
-                }));
+                graph.read(
+                        Set.of(end.target().name()),
+                        row -> {
+                            if (row instanceof Row.NodeRow node
+                                    && node.type().equals(end.target().name())) {
+                                add.accept(
+                                        node.values().get(key.name()),
+                                        node.values().get(by.name()));
+                            }
+                        }));
         for (TableLayout other : layouts) {
             ColumnProfile ids = other.properties().get(key);
             ColumnProfile column = other.properties().get(by);

@@ -1,6 +1,5 @@
 package dev.hedgerow.imports;
 
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -9,10 +8,10 @@ import java.util.Optional;
  * @param repeated which of several rows with the same key counts
  * @param missing what happens to references without a node
  * @param sync whether the load deletes rows that the files lack
- * @param current an export of the graph, if it exists
+ * @param current the rows of the graph, if it exists
  */
 public record ImportOptions(
-        RepeatedKeys repeated, MissingNodes missing, boolean sync, Optional<Path> current) {
+        RepeatedKeys repeated, MissingNodes missing, boolean sync, Optional<StoredRows> current) {
     /** The last row counts, and referenced nodes are created: no row and no reference is lost. */
     public static final ImportOptions DEFAULT =
             new ImportOptions(RepeatedKeys.LAST, MissingNodes.CREATE, false, Optional.empty());

@@ -418,7 +418,12 @@ public record InputFile(
 
     /** The name that a type of its rows gets. */
     public String typeName() {
-        return WordNames.type(name());
+        return typeName(name());
+    }
+
+    /** The same for a file name. Dates and part numbers are not part of it. */
+    public static String typeName(String file) {
+        return WordNames.type(file);
     }
 
     /** The first rows, with the columns that are left out. Invalid rows are not among them. */

@@ -87,9 +87,9 @@ public final class Proposal {
                 folder,
                 (tables, problems) ->
                         options.current()
-                                .map(export ->
+                                .map(rows ->
                                         new SchemaExtension(schema, tables, problems)
-                                                .extended(new CurrentGraph(schema, export)))
+                                                .extended(new CurrentGraph(schema, rows)))
                                 .orElse(schema));
     }
 
@@ -131,7 +131,7 @@ public final class Proposal {
                         .filter(table -> layouts.stream().noneMatch(m -> m.table() == table))
                         .map(TableProfile::name)
                         .toList();
-        layouts.forEach(layout -> layout.checkChoices(schema, options.current().isPresent()));
+        layouts.forEach(layout -> layout.checkChoices(schema, options.current()));
         ConvertedRows rows = new RowConversion(schema, layouts, options, folder, problems).run();
         return new Proposal(withOptional(schema, rows.incomplete()), layouts, unused, rows, folder);
     }
@@ -169,6 +169,21 @@ public final class Proposal {
                 .map(EntityType::name)
                 .distinct()
                 .toList();
+    }
+
+    /** The edge types for columns of references, and whether such a column has lists. */
+    public Map<String, Boolean> referenceTypes() {
+        var types = new TreeMap<String, Boolean>();
+        layouts.stream()
+                .filter(layout -> !layout.isEdge())
+                .flatMap(layout -> layout.ends().stream())
+                .forEach(end -> types.put(end.edge().name(), end.column().shapes().areLists()));
+        return types;
+    }
+
+    /** Whether an import has proposed a type, and no person has declared it. */
+    public static boolean isInferred(EntityType type) {
+        return ColumnNames.fileOf(type.description()).isPresent();
     }
 
     /**

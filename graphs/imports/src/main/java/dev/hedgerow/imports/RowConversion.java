@@ -1,37 +1,23 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.files.JsonLines;
-import dev.hedgerow.files.Row;
-import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.files.RowWriter;
-import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.TableLayout.End;
 import dev.hedgerow.imports.column.LongSet;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts tables to batches of nodes and edges. It reads the keys of all tables first, to know
@@ -56,13 +42,12 @@ final class RowConversion {
         this.layouts = layouts;
         this.options = options;
         this.folder = folder.resolve("rows");
-        this.current = options.current().map(export -> new CurrentGraph(schema, export));
+        this.current = options.current().map(rows -> new CurrentGraph(schema, rows));
     }
 
     /** Writes the converted rows. */
     ConvertedRows run() {
-        // a sync deletes the edges of old references by itself
-        Optional<CurrentGraph> changed = current.filter(_ -> !options.sync());
+
         List<EndColumn> ends = new ArrayList<>();
         List<TableConversion> tables = new ArrayList<>();
         for (TableLayout layout : layouts) {
@@ -76,29 +61,19 @@ final class RowConversion {
                                             problems))
                             .toList();
             ends.addAll(own);
-            tables.add(new TableConversion(layout, own, changed, problems, losses));
+            tables.add(new TableConversion(layout, own, problems, losses));
         }
         Set<NodeType> synced = synced();
         var known = new LinkedHashMap<NodeType, LongSet>();
         targets.forEach((type, nodes) -> known.put(type, nodes.known()));
         current.ifPresent(graph -> graph.addNodes(known, synced));
-        synced.forEach(
-                type -> known.put(type, targets.computeIfAbsent(type, this::targets).known()));
+
         ends.forEach(end -> end.readLookup(layouts, current));
         tables.forEach(table -> table.index(options.repeated(), known));
         List<Supplier<RowSource>> sources = new ArrayList<>();
         for (int i = 0; i < tables.size(); i++) {
             sources.addAll(tables.get(i).write(folder.resolve(Integer.toString(i))));
         }
-        changed.ifPresent(
-                graph -> sources.add(written("changed references", graph::deleteChanged)));
-        if (!synced.isEmpty() && options.missing() == MissingNodes.CREATE) {
-            sources.add(written("kept nodes", output -> keep(synced, output)));
-        }
-        current.filter(_ -> options.sync())
-                .ifPresent(graph ->
-                        sources.add(
-                                written("nodes of values", output -> keepValues(graph, output))));
         Map<End, Reference> references = new LinkedHashMap<>();
         ends.forEach(end -> references.put(end.end(), end.reference()));
         return new ConvertedRows(
@@ -112,11 +87,8 @@ final class RowConversion {
     private EndColumn.Targets targets(NodeType type) {
         List<TableLayout> tables =
                 layouts.stream().filter(each -> each.type().equals(type)).toList();
-        // a created node would make a sync delete all others of a type without a table
         boolean creates =
-                ColumnNames.hasOnlyValues(type)
-                        || (options.missing() == MissingNodes.CREATE
-                                && (!tables.isEmpty() || !options.sync()));
+                ColumnNames.hasOnlyValues(type) || options.missing() == MissingNodes.CREATE;
         return new EndColumn.Targets(
                 new LongSet(tables.stream().mapToLong(each -> each.table().rows()).sum()),
                 new LongSet(),
@@ -136,83 +108,6 @@ final class RowConversion {
             }
         }
         return types;
-    }
-
-    /**
-     * Writes the nodes that an earlier import has created for the references of other files. They
-     * were never in these files, so a sync would delete them, and the edges of the others with
-     * them.
-     */
-    private void keep(Set<NodeType> synced, Consumer<Row> output) {
-        var written = new HashMap<NodeType, LongPredicate>();
-        for (NodeType type : synced) {
-            EndColumn.Targets nodes = Objects.requireNonNull(targets.get(type));
-            written.put(
-                    type, hash -> nodes.known().contains(hash) || nodes.created().contains(hash));
-        }
-        var replaced = new HashSet<String>();
-        for (TableLayout layout : layouts) {
-            replaced.add(layout.type().name());
-            layout.ends().forEach(end -> replaced.add(end.edge().name()));
-        }
-        current.orElseThrow()
-                .readReferenced(
-                        written,
-                        replaced,
-                        (type, key) -> {
-                            TableLayout layout =
-                                    layouts.stream()
-                                            .filter(each -> each.type().equals(type))
-                                            .findFirst()
-                                            .orElseThrow();
-                            var values = new LinkedHashMap<String, @Nullable Object>();
-                            type.key()
-                                    .forEach(p ->
-                                            values.put(
-                                                    p.name(), key.get(values.size()).toString()));
-                            String property = String.join("+", values.keySet());
-                            problems.of(RowProblem.Kind.KEPT_NODE, layout, property, type.name())
-                                    .add(() -> key.size() == 1 ? key.getFirst() : key);
-                            output.accept(
-                                    new Row.NodeRow(
-                                            new SourceLocation(layout.table().name(), 0),
-                                            RowOperation.DEFAULT,
-                                            type.name(),
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            values));
-                        });
-    }
-
-    /** With a new node of a type without a file, a sync would delete the others. */
-    private void keepValues(CurrentGraph graph, Consumer<Row> output) {
-        List<String> types =
-                targets.keySet().stream()
-                        .filter(ColumnNames::hasOnlyValues)
-                        .filter(type ->
-                                layouts.stream().noneMatch(each -> each.type().equals(type)))
-                        .map(NodeType::name)
-                        .toList();
-        if (!types.isEmpty()) {
-            graph.read(row -> {
-                if (row instanceof Row.NodeRow node && types.contains(node.type())) {
-                    output.accept(node);
-                }
-            });
-        }
-    }
-
-    /** Rows that come from the export, as JSONL. A batch could not have an operation. */
-    private Supplier<RowSource> written(String name, Consumer<Consumer<Row>> rows) {
-        Path file = folder.resolveSibling(name + ".jsonl");
-        try (var stream = new BufferedOutputStream(ConvertedBytes.create(file));
-                var writer = new RowWriter(stream, name)) {
-            rows.accept(writer::write);
-        } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot write the " + name);
-        }
-        return () ->
-                JsonLines.of(RowSource.bytes(file), name, OptionalLong.of(file.toFile().length()));
     }
 
     /** The properties that created nodes lack. */

@@ -26,11 +26,7 @@ public record RowProblem(
         REPEATED_KEY,
         /** The referenced node has no row; it is created with its key alone. */
         CREATED_NODE,
-        /**
-         * The node has only a key and no row, like one that was created for a reference. A sync
-         * keeps it, because an edge of other files needs it.
-         */
-        KEPT_NODE,
+
         /** The referenced node has no row, so the edge is left out. */
         NO_NODE,
         /** The row of an edge lacks one of its ends and is left out. */

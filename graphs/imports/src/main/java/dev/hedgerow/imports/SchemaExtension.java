@@ -78,16 +78,18 @@ final class SchemaExtension {
     /** The schema with all that the tables need. */
     Schema extended(CurrentGraph current) {
         if (!dropped.isEmpty()) {
-            current.read(row -> {
-                if (row instanceof Row.EdgeRow edge && dropped.containsKey(edge.type())) {
-                    problems.of(
-                                    RowProblem.Kind.DROPPED_EDGE,
-                                    dropped.get(edge.type()),
-                                    "",
-                                    edge.type())
-                            .add(() -> edge.from().getFirst());
-                }
-            });
+            current.read(
+                    dropped.keySet(),
+                    row -> {
+                        if (row instanceof Row.EdgeRow edge && dropped.containsKey(edge.type())) {
+                            problems.of(
+                                            RowProblem.Kind.DROPPED_EDGE,
+                                            dropped.get(edge.type()),
+                                            "",
+                                            edge.type())
+                                    .add(() -> edge.from().getFirst());
+                        }
+                    });
         }
         List<TableLayout> layouts = new ArrayList<>();
         List<TableProfile> unknown = new ArrayList<>();

@@ -16,7 +16,6 @@ import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongMap;
 import dev.hedgerow.imports.column.LongSet;
 import dev.hedgerow.imports.column.NumberDoubt;
-import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
@@ -53,7 +52,6 @@ final class TableConversion {
     /** The properties that have a column, except those of the key. */
     private final List<CellValue> properties = new ArrayList<>();
 
-    private final Optional<CurrentGraph> changed;
     private final RowProblems problems;
     private final RowProblems losses;
 
@@ -63,18 +61,12 @@ final class TableConversion {
     private final List<Supplier<RowSource>> sources = new ArrayList<>();
     private @Nullable BatchWriter writer;
 
-    /**
-     * @param changed the graph, if it must be told which references the rows have now
-     */
     TableConversion(
-            TableLayout layout,
-            List<EndColumn> ends,
-            Optional<CurrentGraph> changed,
-            RowProblems problems,
-            RowProblems losses) {
+            TableLayout layout, List<EndColumn> ends, RowProblems problems, RowProblems losses) {
+
         this.layout = layout;
         this.ends = ends;
-        this.changed = changed;
+
         this.problems = problems;
         this.losses = losses;
         identity = new RowIdentity(layout, layout.isEdge() ? ends : List.of());
@@ -333,18 +325,7 @@ final class TableConversion {
             // both ends are looked up, so that each one is reported
             boolean hasFrom = references.getFirst().resolve(row);
             boolean hasTo = references.getLast().resolve(row);
-            if (hasFrom
-                    && hasTo
-                    && changed.isPresent()
-                    && keys.parts().size() > 2
-                    && !layout.table().choice().isDeclared()) {
-                List<Object> key = keys.of(row);
-                changed.get()
-                        .expect(
-                                (EdgeType) layout.type(),
-                                key.subList(2, key.size()),
-                                CompositeKey.flattened(key.subList(0, 2)));
-            }
+
             return hasFrom && hasTo;
         }
 
@@ -358,9 +339,6 @@ final class TableConversion {
                             at,
                             hasTarget(each, row, at)
                                     && (seen == null || seen.add(each.hashes[at])));
-                }
-                if (changed.isPresent()) {
-                    expect(changed.get(), each, row);
                 }
             }
         }
@@ -384,19 +362,6 @@ final class TableConversion {
                 return false;
             }
             return each.resolve(at);
-        }
-
-        private void expect(CurrentGraph graph, References each, int row) {
-            List<Object> key = keys.of(row);
-            EdgeType type = each.column.end().edge();
-            graph.expect(type, key, List.of());
-            for (int at = each.starts[row]; at < each.starts[row + 1]; at++) {
-                if (each.kept.get(at)) {
-                    var nodes = new ArrayList<>(key);
-                    nodes.add(Cells.value(each.keys, at));
-                    graph.expect(type, key, CompositeKey.flattened(nodes));
-                }
-            }
         }
 
         private void write() {

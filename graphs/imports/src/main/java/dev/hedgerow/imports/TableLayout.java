@@ -423,9 +423,9 @@ final class TableLayout {
     /**
      * Fails if the schema contradicts a choice.
      *
-     * @param isStored whether a graph has the schema
+     * @param stored the graph that has the schema, if there is one
      */
-    void checkChoices(Schema schema, boolean isStored) {
+    void checkChoices(Schema schema, Optional<StoredRows> stored) {
         InputFile.TableChoice choice = table.choice();
         if (choice.isDeclared()) {
             return;
@@ -444,13 +444,13 @@ final class TableLayout {
                     }
                     if (!agrees(schema, column, chosen)) {
                         throw contradiction(
-                                "another use of the column '%s'".formatted(column), isStored);
+                                "another use of the column '%s'".formatted(column), stored);
                     }
                 });
         List<String> own =
                 isEdge() ? ends.stream().map(end -> end.column().name()).toList() : List.of();
         if (choice.isNode() ? isEdge() : !(choice.ends().isEmpty() || choice.ends().equals(own))) {
-            throw contradiction(isEdge() ? "edges between " + own : "nodes", isStored);
+            throw contradiction(isEdge() ? "edges between " + own : "nodes", stored);
         }
         List<String> parts =
                 ends.stream()
@@ -470,18 +470,16 @@ final class TableLayout {
                         Stream.concat(parts.stream(), choice.key().stream())
                                 .collect(Collectors.toSet()))) {
             throw contradiction(
-                    "the key " + type.key().stream().map(Property::name).toList(), isStored);
+                    "the key " + type.key().stream().map(Property::name).toList(), stored);
         }
     }
 
-    private HedgerowException contradiction(String decision, boolean isStored) {
+    private HedgerowException contradiction(String decision, Optional<StoredRows> stored) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
                 "For %s, the schema decides otherwise: %s has %s. "
                                 .formatted(table.name(), type.name(), decision)
-                        + (isStored
-                                ? "Remove %s and the edge types that use it from the schema, with 'hedgerow schema apply'. That deletes their rows, so import their files again, with these choices"
-                                        .formatted(type.name())
-                                : "Change the schema, or delete its file"));
+                        + stored.map(graph -> graph.remedy(type.name()))
+                                .orElse("Change the schema, or delete its file"));
     }
 }

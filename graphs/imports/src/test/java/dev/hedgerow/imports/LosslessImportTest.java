@@ -54,10 +54,7 @@ class LosslessImportTest {
         var usual = ImportOptions.DEFAULT;
         var options =
                 new ImportOptions(
-                        usual.repeated(),
-                        usual.missing(),
-                        false,
-                        Optional.of(csv("export.jsonl", "")));
+                        usual.repeated(), usual.missing(), false, Optional.of(StoredRows.NONE));
         return Proposal.of(
                 inputs(file),
                 Schemas.parse("s.pg", schema),

@@ -26,12 +26,13 @@ class SeveralEndsImportTest {
 
     private Proposal proposal(String file, String content) throws IOException {
         Path path = Files.writeString(folder.resolve(file), content);
-        Path export = Files.writeString(folder.resolve("export.jsonl"), "");
+
         var usual = ImportOptions.DEFAULT;
         return Proposal.of(
                 List.of(InputFile.parse(path.toString(), List.of(), InputFile.Progress.NONE)),
                 Schemas.parse("s.pg", SCHEMA),
-                new ImportOptions(usual.repeated(), usual.missing(), false, Optional.of(export)),
+                new ImportOptions(
+                        usual.repeated(), usual.missing(), false, Optional.of(StoredRows.NONE)),
                 Files.createTempDirectory(folder, "out"));
     }
 

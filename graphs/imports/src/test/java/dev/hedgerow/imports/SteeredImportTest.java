@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowSource;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.imports.InputFile.Dialect;
 import dev.hedgerow.kernel.HedgerowException;
@@ -67,14 +69,31 @@ class SteeredImportTest {
                 List.of(files), ImportOptions.DEFAULT, Files.createTempDirectory(folder, "out"));
     }
 
+    private static StoredRows stored(Proposal first) {
+        return (types, action) -> {
+            for (RowSource source : first.rows().get()) {
+                try (source) {
+                    for (var row = source.next(); row.isPresent(); row = source.next()) {
+                        if (types.contains(
+                                row.get() instanceof Row.NodeRow node
+                                        ? node.type()
+                                        : ((Row.EdgeRow) row.get()).type())) {
+                            action.accept(row.get(), true);
+                        }
+                    }
+                }
+            }
+        };
+    }
+
     private Proposal after(Proposal first, InputFile... files) throws IOException {
-        Path export = Files.writeString(folder.resolve("export"), rows(first).replace('\'', '"'));
+
         var options =
                 new ImportOptions(
                         ImportOptions.RepeatedKeys.LAST,
                         ImportOptions.MissingNodes.CREATE,
                         false,
-                        Optional.of(export));
+                        Optional.of(stored(first)));
         return Proposal.of(
                 List.of(files), first.schema(), options, Files.createTempDirectory(folder, "out"));
     }
@@ -206,15 +225,15 @@ class SteeredImportTest {
     }
 
     @Test
-    void syncCreatesTheNodesOfNewValuesAndKeepsTheOthers() throws IOException {
+    void syncCreatesTheNodesOfNewValues() throws IOException {
         Proposal first = propose(ref(file("a.csv", "id,land\n1,DE\n"), "land", "Land"));
-        Path export = Files.writeString(folder.resolve("export"), ConvertedText.of(first));
+
         var sync =
                 new ImportOptions(
                         ImportOptions.RepeatedKeys.LAST,
                         ImportOptions.MissingNodes.SKIP,
                         true,
-                        Optional.of(export));
+                        Optional.of(stored(first)));
 
         Proposal second =
                 Proposal.of(
@@ -223,7 +242,7 @@ class SteeredImportTest {
                         sync,
                         Files.createTempDirectory(folder, "out"));
 
-        assertThat(rows(second)).contains("'to':'FR'", "'name':'FR'", "'name':'DE'");
+        assertThat(rows(second)).contains("'to':'FR'", "'name':'FR'");
     }
 
     @Test

@@ -54,11 +54,7 @@ public record LabelRule(
                                             properties,
                                             argument + String.join("\0", options.otherLabels()))));
             name =
-                    (kind.isIndex()
-                                    ? "index_"
-                                    : kind.isConstraint()
-                                            ? "constraint_"
-                                            : kind == Kind.IMPORTED ? "import_" : "merge_")
+                    (kind.isIndex() ? "index_" : kind.isConstraint() ? "constraint_" : "merge_")
                             + hash.substring(0, HASH_CHARACTERS);
         }
     }
@@ -75,9 +71,7 @@ public record LabelRule(
         KEY("key constraint"),
         EXISTENCE("existence constraint"),
         PROPERTY_TYPE("type constraint"),
-        MERGE_POLICY("merge policy"),
-        /** An import has had the label or type, with the key property if there is one. */
-        IMPORTED("note of an import");
+        MERGE_POLICY("merge policy");
 
         private final String words;
 
@@ -101,7 +95,7 @@ public record LabelRule(
 
         /** Whether Neo4j has no such rule, so that Cypher does not show it. */
         public boolean isOurs() {
-            return this == MERGE_POLICY || this == IMPORTED;
+            return this == MERGE_POLICY;
         }
 
         public boolean isUnique() {
@@ -153,8 +147,7 @@ public record LabelRule(
                 kind.isUnique() ? Kind.RANGE_INDEX : kind,
                 isOfNodes,
                 ValueMap.setOf(labels()),
-                properties,
-                kind == Kind.IMPORTED ? argument : "");
+                properties);
     }
 
     /** Whether two rules differ at most in their names. */

@@ -32,6 +32,12 @@ public final class Schema implements HeapSize {
     /** The name of the node type for the queries that belong to a graph. */
     public static final String QUERIES = "_Query";
 
+    /** The hidden type for the mappings of datasets. Hidden types are found only by number. */
+    public static final NodeType DATASET = SystemTypes.DATASET;
+
+    /** The hidden type for the baselines of datasets. */
+    public static final NodeType BASELINE = SystemTypes.BASELINE;
+
     private final int version;
     private final int nextNumber;
     private final List<InterfaceType> interfaces;
@@ -120,6 +126,8 @@ public final class Schema implements HeapSize {
         this.nextNumber = nextNumber;
         this.interfaces = List.copyOf(interfaces);
         this.nodes = List.copyOf(nodes);
+        byNumber.put(BASELINE.number(), BASELINE);
+        byNumber.put(DATASET.number(), DATASET);
         enter(SystemTypes.QUERY);
         nodes.forEach(this::enter);
         this.edges = named(edges);
@@ -228,20 +236,6 @@ public final class Schema implements HeapSize {
     }
 
     /**
-     * The property by which the imports of an open graph have identified the entities of a label or
-     * type.
-     */
-    public Optional<String> importedKey(boolean isOfNodes, String label) {
-        return labelRules().stream()
-                .filter(rule ->
-                        rule.kind() == LabelRule.Kind.IMPORTED
-                                && rule.isOfNodes() == isOfNodes
-                                && rule.label().equals(label))
-                .flatMap(rule -> rule.properties().stream())
-                .findFirst();
-    }
-
-    /**
      * The rules that the nodes or relationships of an open graph can violate, by name. Indexes, of
      * which there can be thousands, are none.
      */
@@ -326,7 +320,7 @@ public final class Schema implements HeapSize {
 
     /** Whether the type with this name belongs to the system. */
     public static boolean isSystem(String type) {
-        return type.equals(QUERIES);
+        return type.equals(QUERIES) || type.equals(DATASET.name()) || type.equals(BASELINE.name());
     }
 
     public Optional<NodeType> node(String name) {

@@ -73,10 +73,7 @@ public final class GraphConversion {
         }
         commit = found.commit();
         open = Schemas.parse(found.graph(), found.text());
-        rules =
-                open.labelRules().stream()
-                        .filter(rule -> rule.kind() != LabelRule.Kind.IMPORTED)
-                        .toList();
+        rules = open.labelRules();
     }
 
     /**

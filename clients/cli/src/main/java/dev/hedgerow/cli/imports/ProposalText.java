@@ -238,11 +238,6 @@ final class ProposalText {
                                             type,
                                             examples,
                                             TextFormat.plural(problem.created(), type + " node"));
-                    case KEPT_NODE ->
-                            "--sync keeps %s with only a key, such as %s, because edges from other files need them (--missing skip deletes them, with these edges)"
-                                    .formatted(
-                                            TextFormat.plural(problem.rows(), type + " node"),
-                                            examples);
                     case NO_NODE ->
                             "%s with a %s that is no known %s, such as %s; these references are left out"
                                     .formatted(rows, column, type, examples);

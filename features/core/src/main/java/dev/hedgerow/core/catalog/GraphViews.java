@@ -1,5 +1,8 @@
 package dev.hedgerow.core.catalog;
 
+import static dev.hedgerow.schema.Schema.BASELINE;
+import static dev.hedgerow.schema.Schema.DATASET;
+
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
@@ -207,6 +210,7 @@ public final class GraphViews {
                                 type,
                                 new Counts(count.inserted(), count.updated(), count.deleted())));
         view.remove(OpenRow.RETIRED);
+        view.keySet().removeAll(List.of(DATASET.name(), BASELINE.name()));
         return view;
     }
 }

@@ -34,7 +34,7 @@ public final class LoadEvents implements LoadRequest.Progress {
         sentNanos = clock.nanos() - PAUSE_NANOS;
     }
 
-    long rowsRead() {
+    public long rowsRead() {
         return rowsRead;
     }
 

@@ -178,22 +178,32 @@ public final class LoadResource {
     /** Loads inputs as one atomic commit. */
     public WriteResult load(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
-        CommitGuard guard = authorizer.guard(principal, open, load.branch());
-        Function<LoadRequest, WriteOutcome> write =
-                request -> guard.around(() -> open.load(request));
         WriteOutcome.Committed committed =
-                RequestOperation.run(
-                        engine.operations(),
-                        principal.origin(),
-                        "load",
-                        open,
-                        load.branch(),
-                        run ->
-                                charged(principal, open, load, Optional.of(run::progress), write)
-                                        .orThrow());
+                write(principal, open, load, request -> open.load(request).orThrow());
         engine.queries()
                 .warmAfterLoad(open, load.branch(), committed, load.progress()::buildsColumns);
         return RowViews.written(open, load.branch(), committed);
+    }
+
+    /**
+     * Runs a write of any size as a load operation, for a caller that {@link Authorizer#commit} has
+     * allowed.
+     */
+    public <T> T write(Principal principal, Graph graph, Load load, Function<LoadRequest, T> work) {
+        CommitGuard guard = authorizer.guard(principal, graph, load.branch());
+        return RequestOperation.run(
+                engine.operations(),
+                principal.origin(),
+                "load",
+                graph,
+                load.branch(),
+                run ->
+                        charged(
+                                principal,
+                                graph,
+                                load,
+                                Optional.of(run::progress),
+                                request -> guard.around(() -> work.apply(request))));
     }
 
     /** Previews a load. Writes nothing. Fails if the load would be refused. */
@@ -211,7 +221,7 @@ public final class LoadResource {
      *
      * @param read receives the progress of the load's operation; empty for a preview
      */
-    private <T> T charged(
+    public <T> T charged(
             Principal principal,
             Graph graph,
             Load load,
@@ -233,8 +243,12 @@ public final class LoadResource {
                                     max,
                                     read.orElse(_ -> {}),
                                     load.progress());
-                    if (load.sources().stream().map(RowSource::name).anyMatch(Parquet::isNamed)) {
-                        // The size of such a file says nothing about that of its rows.
+                    if (load.sources().isEmpty()
+                            || load.sources().stream()
+                                    .map(RowSource::name)
+                                    .anyMatch(Parquet::isNamed)) {
+                        // Its size says nothing about that of the rows. An import also sorts stored
+                        // ones.
                         progress.reserve(max);
                     }
                     try {
@@ -436,8 +450,7 @@ public final class LoadResource {
 
         @Override
         public Optional<LoadRequest.Tables> tables() {
-            return Optional.of(new LoadRequest.Tables(keys, textFiles, Optional.empty()))
-                    .filter(_ -> hasLabels);
+            return Optional.of(new LoadRequest.Tables(keys, textFiles)).filter(_ -> hasLabels);
         }
 
         private static Set<String> words(String text) {

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.Branches;
+import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -42,7 +43,7 @@ public final class StagedFork extends StagedGraph {
     private final BranchKeys space;
     private final RowMapper rows;
     private final String message;
-    private final Map<EntityType, Long> counts = new LinkedHashMap<>();
+    private final Map<Integer, Long> counts = new LinkedHashMap<>();
     private final List<ChangedKey> changed = new ArrayList<>();
     private long copied;
     private int chunks;
@@ -70,43 +71,47 @@ public final class StagedFork extends StagedGraph {
                             stored.schema(),
                             "fork %s@%s".formatted(name, open.layers().head()));
             staged.fill(() -> {
-                stored.stored().forEach(type -> staged.copy(type, open.layers(), progress));
+                for (TypeRowCodec type : stored.stored()) {
+                    if (type.type().number() >= 0) {
+                        for (Entry entry : open.layers().scan(each -> each.rows(type.type()))) {
+                            staged.copy(
+                                    GraphKeys.ref(type.type(), entry.key()),
+                                    type.decode(entry.value()),
+                                    progress);
+                        }
+                    }
+                }
+                try (var datasets = new Datasets(source, open.layers(), stored)) {
+                    datasets.copy(staged.rows, (ref, values) -> staged.copy(ref, values, progress));
+                }
                 staged.flushChanges();
             });
             return staged;
         }
     }
 
-    private void copy(TypeRowCodec stored, BranchOverlay source, MergeRequest.Progress progress) {
-        EntityType type = stored.type();
-        TypeRowCodec codec = rows.of(type);
-        long before = copied;
-        for (Entry entry : source.scan(each -> each.rows(type))) {
-            Ref ref = GraphKeys.ref(type, entry.key());
-            Map<Integer, Object> values = stored.decode(entry.value());
-            load.put(space.row(ref), codec.encode(values));
-            if (ref instanceof EdgeRef edge) {
-                load.put(space.incoming(edge), BranchOverlay.PRESENT);
-            }
-            for (Constraint.Unique unique : codec.uniques()) {
-                codec.unique(unique, ref, values)
-                        .ifPresent(
-                                taken -> load.put(space.unique(type.number(), taken), ref.tuple()));
-            }
-            for (Constraint.Index index : codec.indexes()) {
-                codec.indexEntry(index, ref, values)
-                        .ifPresent(place ->
-                                load.put(space.index(type.number(), place), BranchOverlay.PRESENT));
-            }
-            changed.add(new ChangedKey(Change.Kind.INSERTED, ref));
-            if (++copied % ROWS_PER_REPORT == 0) {
-                flushChanges();
-                progress.at(copied);
-            }
+    private void copy(Ref ref, Map<Integer, Object> values, MergeRequest.Progress progress) {
+        TypeRowCodec codec = rows.of(ref);
+        EntityType type = codec.type();
+        load.put(space.row(ref), codec.encode(values));
+        if (ref instanceof EdgeRef edge) {
+            load.put(space.incoming(edge), BranchOverlay.PRESENT);
         }
-        if (copied > before) {
-            counts.put(type, copied - before);
+        for (Constraint.Unique unique : codec.uniques()) {
+            codec.unique(unique, ref, values)
+                    .ifPresent(taken -> load.put(space.unique(type.number(), taken), ref.tuple()));
         }
+        for (Constraint.Index index : codec.indexes()) {
+            codec.indexEntry(index, ref, values)
+                    .ifPresent(place ->
+                            load.put(space.index(type.number(), place), BranchOverlay.PRESENT));
+        }
+        changed.add(new ChangedKey(Change.Kind.INSERTED, ref));
+        if (++copied % ROWS_PER_REPORT == 0) {
+            flushChanges();
+            progress.at(copied);
+        }
+        counts.merge(type.number(), 1L, Long::sum);
     }
 
     private void flushChanges() {
@@ -122,8 +127,9 @@ public final class StagedFork extends StagedGraph {
         tx.publish(load);
         var inserted = new TreeMap<String, Counts.OfType>();
         counts.forEach((type, count) -> {
-            tx.add(space.count(type.number()), count);
-            inserted.put(type.name(), new Counts.OfType(count, 0, 0));
+            tx.add(space.count(type), count);
+            inserted.put(
+                    rows.schema().find(type).orElseThrow().name(), new Counts.OfType(count, 0, 0));
         });
         CommitCodec.writeLoaded(
                 tx,

@@ -67,6 +67,9 @@ public final class ChangePage {
 
     /** Adds a change if it belongs to the page. */
     public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> change) {
+        if (ref.isHidden()) {
+            return;
+        }
         visit(ref, change);
         if (selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isPresent()
                 || selection.kind().filter(wanted -> wanted != kind).isPresent()) {

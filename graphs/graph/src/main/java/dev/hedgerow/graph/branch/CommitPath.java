@@ -151,7 +151,8 @@ public final class CommitPath {
         if (!complete) {
             return false;
         }
-        Predicate<Ref> isDropped = ref -> mapper.schema().find(ref.type()).isEmpty();
+        Predicate<Ref> isDropped =
+                ref -> ref.isHidden() || mapper.schema().find(ref.type()).isEmpty();
         nodes.removeIf(isDropped);
         edges.removeIf(isDropped);
         var deleted = new ArrayList<Ref>();

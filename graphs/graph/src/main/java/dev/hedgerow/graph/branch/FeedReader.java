@@ -152,7 +152,7 @@ public final class FeedReader {
                                 charge(Sizes.of(change));
                             });
                     charge(Sizes.of(key.ref().tuple()));
-                    rows++;
+                    rows += key.ref().isHidden() ? 0 : 1;
                 }
                 if (index < chunk.keys().size()) {
                     rest = Optional.of(new Offset(epoch, chunk.number(), index));
@@ -184,9 +184,15 @@ public final class FeedReader {
         return Optional.of(new Feed.Migration(text, needsSnapshot));
     }
 
-    /** Empty for a row that a running erasure has removed, which also ends the epoch. */
+    /**
+     * Empty for a hidden row, and for one that a running erasure has removed, which also ends the
+     * epoch.
+     */
     private static Optional<Change> change(
             RowMapper mapper, Reader then, BranchKeys space, ChangedKey key) {
+        if (key.ref().isHidden()) {
+            return Optional.empty();
+        }
         if (key.kind() == Change.Kind.DELETED) {
             return Optional.of(mapper.change(key.kind(), key.ref(), null, null));
         }

@@ -102,6 +102,7 @@ public final class History {
                     .filter(change -> change.kind() != Change.Kind.DELETED)
                     .<EntityKey.NodeKey>mapMulti((change, nodes) -> {
                         if (change.ref() instanceof NodeRef ref
+                                && !ref.isHidden()
                                 && rows.schema().find(ref.type()).isPresent()) {
                             nodes.accept(rows.key(ref));
                         }

@@ -1,10 +1,14 @@
 package dev.hedgerow.graph.erase;
 
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.erase.TypeHistory.Copy;
 import dev.hedgerow.graph.load.KeyCopy;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -33,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -123,7 +128,42 @@ final class NodeIdentity {
                 List.of(),
                 List.of(),
                 words.stream().limit(WORDS_MAX).toList(),
-                Stream.concat(notes, unsearched.stream()).toList());
+                Stream.of(
+                                subject.notes().stream(),
+                                notes,
+                                unsearched.stream(),
+                                datasets(nodes).stream()
+                                        .map(
+                                                "The files of dataset '%s' had this node. Remove it from them, or the next import brings it back."
+                                                        ::formatted))
+                        .flatMap(each -> each)
+                        .distinct()
+                        .toList());
+    }
+
+    /** The datasets that have imported one of the nodes, on any branch. */
+    private Set<String> datasets(Set<NodeRef> nodes) {
+        return graph.store()
+                .transact(tx -> {
+                    var names = new TreeSet<String>();
+                    for (BranchRecord branch : BranchRecord.named(tx.snapshot(), graph.id())) {
+                        RowMapper rows = graph.rows(branch.schemaVersion());
+                        try (var datasets =
+                                new Datasets(
+                                        graph, BranchOverlay.snapshot(graph, branch, tx), rows)) {
+                            for (Dataset each : datasets.list()) {
+                                if (nodes.stream()
+                                        .anyMatch(node ->
+                                                rows.schema().find(node.type()).isPresent()
+                                                        && datasets.baseline(each.name())
+                                                                .mayHave(node))) {
+                                    names.add(each.name());
+                                }
+                            }
+                        }
+                    }
+                    return names;
+                });
     }
 
     /** The names and unique strings in every version of a node, also on deleted branches. */

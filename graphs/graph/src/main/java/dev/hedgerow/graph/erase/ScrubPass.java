@@ -130,7 +130,7 @@ final class ScrubPass {
         } else if (!traces.hasNodes()) {
             for (Version version : versions(space.rows(type))) {
                 version.value()
-                        .flatMap(row -> traces.stripped(number, row))
+                        .flatMap(row -> traces.stripped(GraphKeys.ref(type, version.key()), row))
                         .ifPresent(row -> rewrite(ROWS, version, Optional.of(row)));
             }
         }

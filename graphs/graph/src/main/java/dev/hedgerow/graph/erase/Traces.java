@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.erase;
 
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.dataset.Baseline;
 import dev.hedgerow.graph.storage.EntityKeyCodec;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -11,6 +12,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -82,6 +84,7 @@ public final class Traces {
                         ? new HashSet<>(List.of(edge.from().number(), edge.to().number()))
                         : Set.of(type.number());
         return hasType(type.number())
+                || type.number() == Schema.BASELINE.number()
                 || properties.containsKey(type.number())
                 || subject.nodes().stream().anyMatch(node -> numbers.contains(node.type()));
     }
@@ -115,6 +118,8 @@ public final class Traces {
     boolean has(Ref ref) {
         return hasType(ref.type())
                 || switch (ref) {
+                    case NodeRef node when node.type() == Schema.BASELINE.number() ->
+                            has(Baseline.subject(node));
                     case NodeRef node -> subject.nodes().contains(node);
                     case EdgeRef edge ->
                             affected.get(edge.type()) instanceof EdgeType type
@@ -124,8 +129,11 @@ public final class Traces {
     }
 
     /** The stored row without the erased properties; empty if it has none of them. */
-    Optional<byte[]> stripped(int type, byte[] row) {
-        Set<Integer> numbers = properties.get(type);
+    Optional<byte[]> stripped(Ref ref, byte[] row) {
+        if (ref.type() == Schema.BASELINE.number()) {
+            return Baseline.edited(row, values -> stripped(Baseline.subject(ref), values));
+        }
+        Set<Integer> numbers = properties.get(ref.type());
         return numbers == null || row.length == 0
                 ? Optional.empty()
                 : TypeRowCodec.without(row, numbers);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * value, an unusual form or a size near a limit goes to the {@link RowValidator}, like a row of a
  * mutation, which reports all its problems.
  */
-final class BatchEncoder {
+public final class BatchEncoder {
     /** The validator estimates a row at up to four times its size. */
     private static final int ROW_BYTES_MAX = RowCheck.ROW_BYTES_MAX / 5;
 
@@ -80,7 +80,7 @@ final class BatchEncoder {
     }
 
     /** Checks the columns; empty if they do not fit the type in a way that concerns all rows. */
-    static Optional<BatchEncoder> of(
+    public static Optional<BatchEncoder> of(
             RowBatch batch, RowMapper rows, LoadRequest.Mode mode, Ids ids) {
         Optional<? extends EntityType> type =
                 batch.isOfEdges()
@@ -89,6 +89,11 @@ final class BatchEncoder {
         return type.filter(_ -> batch.bytes() <= BATCH_BYTES_MAX)
                 .map(found -> new BatchEncoder(batch, found, mode, ids))
                 .filter(encoder -> encoder.checkAll(rows));
+    }
+
+    /** Whether the type has no key, so that a row without an id gets a random one. */
+    public boolean hasGeneratedId() {
+        return hasGeneratedId;
     }
 
     private boolean checkAll(RowMapper rows) {
@@ -158,7 +163,7 @@ final class BatchEncoder {
      *
      * @param file its number in the {@link SourceLocations}
      */
-    boolean add(int row, int file, ExternalSorter sorter) {
+    public boolean add(int row, int file, ExternalSorter sorter) {
         boolean getsId = hasGeneratedId && (id == null || id.isNull(row));
         RowOperation op = getsId ? RowOperation.INSERT : mode.op();
         boolean isPart = LoadedRow.isPartial(op, given, type);

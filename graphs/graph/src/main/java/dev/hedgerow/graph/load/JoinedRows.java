@@ -5,13 +5,13 @@ import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.open.NewEntities;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  * The stored rows that {@link TableLoad} change in one state of a branch, and their counts by
  * label.
  */
-final class JoinedRows implements AutoCloseable {
+public final class JoinedRows implements AutoCloseable {
     /**
      * The validator estimates a row at up to four times its size, so a smaller one is surely valid.
      */
-    private static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
+    public static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
 
     /** The location of what a sync deletes. */
     static final byte[] SYNC = SourceLocations.encode("sync");
@@ -46,20 +47,15 @@ final class JoinedRows implements AutoCloseable {
     final TypeRowCodec nodes;
     final TypeRowCodec relationships;
 
-    private final RowMapper rowMapper;
     private final SourceLocations locations;
     private final Violations violations;
     private final LoadRequest.Limits limits;
     private final ExternalSorter rows;
-    private final Ids ids;
-    private final OpenRow.DerivedIds derived;
-    private final String incarnation;
-    private final boolean hasRetired;
+    private final NewEntities created;
     private final Counts.Tally counts = new Counts.Tally();
 
     // Nearly all new entities of a table have the same identity.
     private final IdentityHashMap<TableShape, List<String>> patterns = new IdentityHashMap<>();
-    private final Map<List<String>, List<String>> incarnated = new HashMap<>();
 
     JoinedRows(
             TableLoad tables,
@@ -70,7 +66,7 @@ final class JoinedRows implements AutoCloseable {
             SourceLocations locations,
             Violations violations) {
         this.tables = tables;
-        this.rowMapper = rowMapper;
+
         this.branch = branch;
         this.mode = mode;
         this.locations = locations;
@@ -78,10 +74,7 @@ final class JoinedRows implements AutoCloseable {
         limits = context.loads();
         nodes = rowMapper.of(rowMapper.schema().node(OpenRow.NODE).orElseThrow());
         relationships = rowMapper.of(rowMapper.schema().edges().getFirst());
-        hasRetired = branch.count(rowMapper.schema().node(OpenRow.RETIRED).orElseThrow()) > 0;
-        ids = new Ids(context.environment());
-        derived = new OpenRow.DerivedIds(rowMapper.schema());
-        incarnation = OpenRow.newIncarnation(ids);
+        created = new NewEntities(context, rowMapper, branch);
         rows = newSorter();
     }
 
@@ -99,19 +92,6 @@ final class JoinedRows implements AutoCloseable {
     }
 
     /**
-     * @param ends none for a node
-     */
-    private Ref ref(OpenRow row, List<UUID> ends) {
-        return ends.isEmpty()
-                ? node(row.id())
-                : new Ref.EdgeRef(
-                        relationships.type().number(),
-                        Tuple.of(ends.getFirst()),
-                        Tuple.of(ends.getLast()),
-                        Tuple.of(row.type(), row.id()));
-    }
-
-    /**
      * Adds an entity with the id that Cypher would give it, and returns that.
      *
      * @param pattern the properties by which {@code MERGE} would have looked for it; null for
@@ -125,51 +105,29 @@ final class JoinedRows implements AutoCloseable {
             @Nullable List<String> pattern,
             Predicate<UUID> isTaken,
             byte[] location) {
-        List<String> labels = shape.labels();
+
         List<String> merged =
                 pattern == null
                         ? List.of()
                         : patterns.computeIfAbsent(
                                 shape, _ -> OpenRow.identity(List.of(shape.name()), pattern));
-        List<String> unique =
-                OpenRow.identity(
-                        (ends.isEmpty() ? nodes : relationships).constraints(),
-                        labels,
-                        properties::containsKey);
-        List<String> identity = unique.isEmpty() ? merged : unique;
-        var nameless =
-                new OpenRow(
-                        new UUID(0, 0),
-                        labels,
-                        incarnated.computeIfAbsent(
-                                identity,
-                                _ -> List.copyOf(OpenRow.incarnated(identity, incarnation))),
-                        properties);
-        OpenRow row = null;
-        for (int attempt = 0;
-                row == null && attempt < OpenRow.DerivedIds.ATTEMPTS && !identity.isEmpty();
-                attempt++) {
-            var next =
-                    new OpenRow(
-                            derived.of(nameless, ends, attempt),
-                            labels,
-                            nameless.identity(),
-                            properties);
-            // The join has found no entity with the values of the pattern, but has not looked for
-            // others.
-            boolean isFree =
-                    !isTaken.test(next.id())
-                            && !(hasRetired && exists(rowMapper.retired(next.id())))
-                            && (identity.equals(merged) || !exists(ref(next, ends)));
-            row = isFree ? next : null;
-        }
-        row = row == null ? new OpenRow(ids.uuid(), labels, List.of(), properties) : row;
+        OpenRow row = created.create(List.of(shape.name()), merged, properties, ends, isTaken);
         put(Change.Kind.INSERTED, row, ends, location);
         return row.id();
     }
 
-    private boolean exists(Ref ref) {
-        return branch.get(space -> space.row(ref)).isPresent();
+    /** Adds one of several relationships with the same ends and no key. */
+    void insertParallel(
+            String type,
+            OpenValues.ByName properties,
+            List<UUID> ends,
+            AtomicLong ordinal,
+            byte[] location) {
+        put(
+                Change.Kind.INSERTED,
+                created.createParallel(type, properties, ends, ordinal, branch::has),
+                ends,
+                location);
     }
 
     void update(
@@ -200,17 +158,23 @@ final class JoinedRows implements AutoCloseable {
         }
         RowOperation op = kind == Change.Kind.INSERTED ? RowOperation.INSERT : RowOperation.UPSERT;
         rows.add(
-                LoadedRow.key(ref(row, ends)), LoadedRow.value(op, location, false, false, stored));
+                LoadedRow.key(created.ref(row, ends)),
+                LoadedRow.value(op, location, false, false, stored));
         count(row, kind);
     }
 
     /** The writer counts it, as it does the relationships that go with a node. */
     void delete(OpenRow row, List<UUID> ends, byte[] location) {
-        rows.add(LoadedRow.key(ref(row, ends)), LoadedRow.deletion(location));
+        rows.add(LoadedRow.key(created.ref(row, ends)), LoadedRow.deletion(location));
     }
 
     void count(OpenRow row, Change.Kind kind) {
-        counts.add(row.labels().size() > 1 ? String.join(":", row.labels()) : row.type(), kind);
+        counts.add(countedAs(row), kind);
+    }
+
+    /** The name under which a load counts an entity: its type, or all its labels. */
+    public static String countedAs(OpenRow row) {
+        return row.labels().size() > 1 ? String.join(":", row.labels()) : row.type();
     }
 
     Counts counts() {
@@ -218,7 +182,7 @@ final class JoinedRows implements AutoCloseable {
     }
 
     String text(byte[] location) {
-        return locations.decode(location, 0, location.length);
+        return locations.decode(location);
     }
 
     void refuse(byte[] location, String problem, String fix) {

@@ -2,9 +2,12 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.dataset.Baseline;
+import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +116,7 @@ public final class KeyCopy {
                 }
             }
             if (violations.isEmpty()) {
+                copyBaselines(sorter, () -> progress.at(total / 2, total));
                 writer.write(sorter.sorted());
                 violations.addAll(problems.rejected());
             }
@@ -137,7 +142,7 @@ public final class KeyCopy {
         } else if (violations.isEmpty()) {
             // nodes are copied before edges, so all ends have valid keys
             sorter.add(
-                    LoadedRow.key(ref(copy, old, row)),
+                    LoadedRow.key(ref(copy, old, row, this::storedRow)),
                     LoadedRow.value(
                             RowOperation.INSERT,
                             SourceLocations.encode(location),
@@ -147,7 +152,87 @@ public final class KeyCopy {
         }
     }
 
-    private Ref ref(Copy copy, Ref old, Map<Integer, Object> row) {
+    /** Gives imported rows the new key of their stored row, or else that of their own values. */
+    private void copyBaselines(ExternalSorter sorter, Runnable progress) {
+        LoadRequest.Limits limits = context.loads();
+        try (var datasets = new Datasets(context, stored, current);
+                var hidden = new ExternalSorter(limits.folder(), limits.partBytes())) {
+            for (Dataset dataset : datasets.list()) {
+                Baseline baseline = datasets.baseline(dataset.name());
+                for (Copy copy : copies.values()) {
+                    baseline.scan(copy.before())
+                            .forEachRemaining(row -> {
+                                if (hidden.count() % STRIDE == 0) {
+                                    progress.run();
+                                }
+                                copyImported(copy, baseline, row, hidden);
+                            });
+                }
+            }
+            // A deleted row can have the new key of another one.
+            var distinct = new PeekingCursor(hidden.sorted());
+            for (var row = distinct.peek(); row != null; distinct.skip(), row = distinct.peek()) {
+                sorter.add(row.key(), row.value());
+            }
+        }
+    }
+
+    private void copyImported(
+            Copy copy, Baseline baseline, Baseline.Imported row, ExternalSorter out) {
+        Function<Ref, Optional<byte[]>> read =
+                ref ->
+                        storedRow(ref)
+                                .or(() ->
+                                        Optional.ofNullable(baseline.get(ref))
+                                                .map(Baseline.Imported::values));
+        Ref old = LoadedRow.ref(row.key());
+        List<Ref> keyed =
+                old instanceof Ref.EdgeRef edge
+                        ? List.of(
+                                old,
+                                current.endOf(edge.type(), edge.from(), true),
+                                current.endOf(edge.type(), edge.to(), false))
+                        : List.of(old);
+        for (Ref ref : keyed) {
+            Copy own = copies.get(ref.type());
+            if (own != null
+                    && read.apply(ref)
+                            .map(bytes -> converted(own, ref, bytes))
+                            .filter(values ->
+                                    own.after().type().key().stream()
+                                            .map(Property::number)
+                                            .allMatch(values::containsKey))
+                            .isEmpty()) {
+                return;
+            }
+        }
+        byte[] key =
+                LoadedRow.key(
+                        ref(copy, old, converted(copy, old, read.apply(old).orElseThrow()), read));
+        Ref hidden = baseline.hidden(key);
+        byte[] values =
+                target.encode(
+                        hidden,
+                        row.with(key, copy.after().encode(converted(copy, old, row.values())))
+                                .stored(target));
+        out.add(
+                LoadedRow.key(hidden),
+                LoadedRow.value(
+                        RowOperation.UPSERT, LoadedRow.mergeLocation(), false, true, values));
+    }
+
+    private Map<Integer, Object> converted(Copy copy, Ref ref, byte[] row) {
+        Map<Integer, Object> values = copy.converter().convert(current.values(ref, row));
+        values.values().removeIf(RowConverter.Failed.class::isInstance);
+        return values;
+    }
+
+    private Optional<byte[]> storedRow(Ref ref) {
+        return stored.get(space -> space.row(ref)).map(Entry::value);
+    }
+
+    private Ref ref(
+            Copy copy, Ref old, Map<Integer, Object> row, Function<Ref, Optional<byte[]>> read) {
         EntityType type = copy.after().type();
         if (!(old instanceof Ref.EdgeRef edge)) {
             return new Ref.NodeRef(type.number(), newKey(current, (Ref.NodeRef) old, type, row));
@@ -161,8 +246,8 @@ public final class KeyCopy {
         }
         return new Ref.EdgeRef(
                 type.number(),
-                end(current.endOf(edge.type(), edge.from(), true)),
-                end(current.endOf(edge.type(), edge.to(), false)),
+                end(current.endOf(edge.type(), edge.from(), true), read),
+                end(current.endOf(edge.type(), edge.to(), false), read),
                 own);
     }
 
@@ -189,12 +274,12 @@ public final class KeyCopy {
                         .toList());
     }
 
-    private Tuple end(Ref.NodeRef node) {
+    private Tuple end(Ref.NodeRef node, Function<Ref, Optional<byte[]>> read) {
         Copy copy = copies.get(node.type());
         if (copy == null) {
             return node.key();
         }
-        byte[] row = stored.get(space -> space.node(node)).orElseThrow().value();
+        byte[] row = read.apply(node).orElseThrow();
         return newKey(
                 current,
                 node,

@@ -94,7 +94,7 @@ public final class LoadedRow {
     }
 
     /** The value of a row of a load. A row that has every property is stored as a complete row. */
-    static byte[] value(TypedRow typed, TypeRowCodec type) {
+    public static byte[] value(TypedRow typed, TypeRowCodec type) {
         Map<Integer, @Nullable Object> given = typed.content().given();
         byte[] location = SourceLocations.encode(typed.place());
         if (typed.op() == RowOperation.DELETE) {
@@ -128,7 +128,7 @@ public final class LoadedRow {
      * @param isComplete whether the content also has all that a new row gets for the other
      *     properties
      */
-    static byte[] value(
+    public static byte[] value(
             RowOperation op,
             byte[] location,
             boolean isPartial,
@@ -173,7 +173,7 @@ public final class LoadedRow {
         return new LoadedRow(type, key, deletion(location));
     }
 
-    static byte[] deletion(byte[] location) {
+    public static byte[] deletion(byte[] location) {
         return value(
                 MUST_BE_PRESENT | DELETION, location, Optional.empty(), BranchOverlay.TOMBSTONE);
     }
@@ -241,7 +241,7 @@ public final class LoadedRow {
     }
 
     /** For a load: whether the row has only some properties. */
-    boolean isPartial() {
+    public boolean isPartial() {
         return (value[0] & PARTIAL) != 0;
     }
 
@@ -265,7 +265,7 @@ public final class LoadedRow {
     }
 
     /** For a partial row: its properties, with null for those that lose their value. */
-    Map<Integer, @Nullable Object> given() {
+    public Map<Integer, @Nullable Object> given() {
         Tuple numbers =
                 Tuple.decode(
                                 Arrays.copyOfRange(
@@ -301,7 +301,7 @@ public final class LoadedRow {
     }
 
     /** The encoded source location. */
-    byte[] encodedLocation() {
+    public byte[] encodedLocation() {
         return Arrays.copyOfRange(value, HEADER_BYTES, HEADER_BYTES + locationLength());
     }
 
@@ -355,6 +355,15 @@ public final class LoadedRow {
                 .put(key, from, to - from)
                 .put(key, own, key.length - own)
                 .array();
+    }
+
+    /** The inverse of {@link #key(Ref)}. */
+    public static Ref ref(byte[] key) {
+        Tuple all = Tuple.decode(key);
+        int type = Math.toIntExact(all.number(1));
+        return all.number(0) == LoadedType.NODE
+                ? new NodeRef(type, all.from(2))
+                : new EdgeRef(type, all.tuple(2), all.tuple(3), all.from(4));
     }
 
     public Ref ref() {

@@ -72,7 +72,7 @@ public final class LoadedType {
     }
 
     /** The prefix of the keys of the type's rows. */
-    static byte[] sortPrefix(EntityType type) {
+    public static byte[] sortPrefix(EntityType type) {
         int kind =
                 switch (type) {
                     case NodeType _ -> NODE;
@@ -85,7 +85,7 @@ public final class LoadedType {
         return locations;
     }
 
-    SortedLookup lookup() {
+    public SortedLookup lookup() {
         return lookup;
     }
 }

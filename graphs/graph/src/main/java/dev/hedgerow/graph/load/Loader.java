@@ -15,6 +15,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.branch.ChangePage;
+import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -66,8 +67,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@link #commitSmall}: an ordinary transaction.
- *   <li>{@link #commitSmallTables}: the tables of an open graph are joined with the head, and a
- *       transaction commits the result if that is still the head.
+ *   <li>{@link #commitSmallTables}: a plan, or the tables of an open graph, are joined with the
+ *       head, and a transaction commits the result if that is still the head.
  *   <li>{@link #commitLarge}: a bulk load under a lock, published by a small transaction.
  *   <li>{@link #dryRun}: the checks of a large load without lock and writes, for a preview, and for
  *       a load with an invalid row, so that one answer has all its problems.
@@ -78,13 +79,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Loader {
     /** The maximum number of listed invalid lines. */
-    static final int VIOLATIONS_MAX = 1_000;
+    public static final int VIOLATIONS_MAX = 1_000;
 
     /** Sources can be read only once, so this many rows are kept for a second attempt. */
     private static final int RETRY_ROWS_MAX = 20_000;
-
-    /** The memory of such a row, beside its properties. */
-    private static final int SNAPSHOT_ROW_BYTES = 400;
 
     private static final int TABLE_ATTEMPTS = 3;
     private static final int PROGRESS_ROWS = 1_000;
@@ -102,6 +100,27 @@ public final class Loader {
 
     public WriteOutcome load(LoadRequest request) {
         return load(request, true);
+    }
+
+    /**
+     * Commits or previews the rows of a plan. The head of the result is the commit, if there is
+     * one.
+     */
+    public LoadRequest.Preview load(LoadRequest request, LoadPlan plan, boolean isPreview) {
+        try (var input = input(request, true)) {
+            input.plan = Optional.of(plan);
+            input.digested =
+                    IdempotencyRecord.digestOfStatement(request.branch(), request.message());
+            try (var head =
+                    BranchSnapshot.open(graphContext, new ViewAddress.Head(request.branch()))) {
+                input.isLarge = plan.prepare(head);
+            }
+            var page = new ChangePage(MergePreview.Page.FIRST);
+            Committed done = (isPreview ? dryRun(input, page::add) : write(input)).orThrow();
+            return new LoadRequest.Preview(done.commit(), done.counts(), page.changes());
+        } catch (Committer.SchemaChanged moved) {
+            throw schemaChanged();
+        }
     }
 
     /** A small load can start again with its rows after a schema change. */
@@ -153,7 +172,7 @@ public final class Loader {
         if (!violations.isEmpty()) {
             return input.statement.isPresent() ? violations.rejected() : dryRun(input);
         }
-        if (input.tables.isEmpty() && !input.isLarge) {
+        if (input.tables.isEmpty() && input.plan.isEmpty() && !input.isLarge) {
             return commitSmall(input);
         }
         WriteOutcome outcome =
@@ -172,7 +191,7 @@ public final class Loader {
      * Empty if the changes are too large for a transaction, or if other commits keep coming first.
      */
     private Optional<WriteOutcome> commitSmallTables(Input input) {
-        for (int attempt = 0; attempt < TABLE_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < (input.plan.isEmpty() ? TABLE_ATTEMPTS : 1); attempt++) {
             var changes =
                     new RowValidator(input.rowMapper, input.ids, Optional.empty(), VIOLATIONS_MAX);
             long bytesMax = graphContext.loads().transactionBytes();
@@ -182,7 +201,7 @@ public final class Loader {
                             (ref, _, _, change) -> {
                                 // The transaction retires the ids itself.
                                 if (changes.bytes() <= bytesMax
-                                        && input.rowMapper.of(ref).isOpen()) {
+                                        && !input.rowMapper.typeName(ref).equals(OpenRow.RETIRED)) {
                                     changes.add(change.get());
                                 }
                             });
@@ -275,7 +294,7 @@ public final class Loader {
                                 input,
                                 violations)) {
             requireSameBranchAndSchema(open.branch(), open.branch(), input);
-            writer.write(input.sorted(open.layers(), violations));
+            writer.write(input.sorted(open, violations));
             return isInvalid
                     ? violations.rejected()
                     : rejection(writer, open.layers(), violations)
@@ -328,6 +347,7 @@ public final class Loader {
         /** Of the last join of the tables. */
         private Optional<JoinedRows> joined = Optional.empty();
 
+        private Optional<LoadPlan> plan = Optional.empty();
         private byte @Nullable [] digested;
         private long edges;
         private OptionalLong epoch = OptionalLong.empty();
@@ -361,6 +381,7 @@ public final class Loader {
                                     new TableLoad(
                                             each,
                                             rowMapper,
+                                            Datasets.at(graphContext, request.branch()),
                                             graphContext.loads(),
                                             validator.violations()));
         }
@@ -375,7 +396,11 @@ public final class Loader {
         }
 
         /** The rows in the form of {@link LoadedRow}. */
-        Iterator<KeyedBytes> sorted(BranchOverlay branch, Violations violations) {
+        Iterator<KeyedBytes> sorted(BranchSnapshot branch, Violations violations) {
+            if (plan.isPresent()) {
+                var _ = plan.get().prepare(branch);
+                return plan.get().sorted();
+            }
             assert pendingBatches.isEmpty() : "a batch has not reached the sorter";
             joined.ifPresent(JoinedRows::close);
             joined =
@@ -384,7 +409,7 @@ public final class Loader {
                                     each,
                                     graphContext,
                                     rowMapper,
-                                    branch,
+                                    branch.layers(),
                                     request.mode(),
                                     locations,
                                     violations));
@@ -420,8 +445,6 @@ public final class Loader {
             boolean hasBadRow = false;
             for (var part = source.nextPart(); part.isPresent(); part = source.nextPart()) {
                 switch (part.get()) {
-                    case Row row when tables.filter(TableLoad::isSnapshot).isPresent() ->
-                            readOfSnapshot(row);
                     case Row row -> {
                         hasBadRow |= row instanceof Row.BadRow;
                         tables.ifPresent(TableLoad::addUnread);
@@ -447,20 +470,6 @@ public final class Loader {
             }
             addPendingBatches();
             add(row);
-            edges += row instanceof Row.EdgeRow ? 1 : 0;
-            if (++rowCount % PROGRESS_ROWS == 0 || bytesRead() - reportedBytes > PROGRESS_BYTES) {
-                progress();
-            }
-        }
-
-        private void readOfSnapshot(Row row) {
-            if (request.idempotencyKey().isPresent()) {
-                IdempotencyRecord.update(digest, row);
-            }
-            pendingBytes +=
-                    SNAPSHOT_ROW_BYTES
-                            + tables.orElseThrow().add(row, locations.number(row.place().file()));
-            isLarge = isLarge || pendingBytes > graphContext.loads().transactionBytes();
             edges += row instanceof Row.EdgeRow ? 1 : 0;
             if (++rowCount % PROGRESS_ROWS == 0 || bytesRead() - reportedBytes > PROGRESS_BYTES) {
                 progress();
@@ -631,10 +640,10 @@ public final class Loader {
                 graphContext.rows(open.branch()),
                 graphContext.loads(),
                 new LoadWriter.Input(
-                        input.locations,
+                        input.plan.map(LoadPlan::locations).orElse(input.locations),
                         input.sync(),
                         input.validator.unread(),
-                        input::written,
+                        input.plan.isPresent() ? input.plan.get()::written : input::written,
                         input::deleted),
                 violations);
     }
@@ -664,7 +673,7 @@ public final class Loader {
             assert !load.begun().isAfter(open.now().stamp())
                     : "the branch was read before it was locked";
             requireSameBranchAndSchema(open.branch(), branch, input);
-            writer.write(input.sorted(open.layers(), violations));
+            writer.write(input.sorted(open, violations));
             Optional<WriteOutcome> rejection = rejection(writer, open.layers(), violations);
             if (rejection.isPresent()) {
                 return readConflict(branch, input).orElse(rejection.get());

@@ -17,14 +17,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  *       rows sort before the ends of relationships, so an end also finds a node that the load
  *       inserts. A row without a match is inserted at once. Each end goes to {@link
  *       RelationshipJoin} with its node's id.
- *   <li>{@link #joinById} does that for a snapshot, whose nodes can be found by several labels, and
- *       whose relationships name them by ids of its own.
  *   <li>{@link #applyEdits} changes each stored node once. Two tables can find one node by two of
  *       its labels, so the {@linkplain Edit edits} are sorted again, by id.
  * </ol>
@@ -54,9 +48,6 @@ final class NodeJoin {
     private final List<Label> labels;
     private final ExternalSorter stored;
     private final ExternalSorter edits;
-
-    /** For a snapshot, the stored nodes that its keys have found, by its own ids. */
-    private final ExternalSorter matches;
 
     /**
      * What one table does to a stored node.
@@ -102,19 +93,17 @@ final class NodeJoin {
         labels = out.tables.labels();
         stored = out.newSorter();
         edits = out.newSorter();
-        matches = out.newSorter();
     }
 
     void run() {
-        try (edits;
-                matches) {
+        try (edits) {
             try (stored) {
                 findStored();
                 joinByKey(
                         new PeekingCursor(out.tables.mentions()),
                         new PeekingCursor(stored.sorted()));
             }
-            joinById(out.tables.mentionsById(), new PeekingCursor(matches.sorted()));
+
             applyEdits(new PeekingCursor(edits.sorted()));
         }
     }
@@ -268,12 +257,7 @@ final class NodeJoin {
     private void joinRow(Label label, Mention row, List<Candidate> candidates) {
         List<Candidate> found = label.key().isEmpty() ? List.of() : find(label, row, candidates);
         TableShape shape = out.tables.shapes().get(row.shape());
-        if (found.isEmpty() && shape.isWhole()) {
-            // Another label may find it. This candidate only tells that the key is repeated.
-            candidates.add(new Candidate(new UUID(0, 0), row.key(), true));
-            candidates.getLast().row = row;
-            return;
-        }
+
         if (found.isEmpty()) {
             OpenValues.ByName properties =
                     out.tables.properties(shape, TableShape.decode(row.cells()));
@@ -313,8 +297,7 @@ final class NodeJoin {
                     row.location(),
                     named(label, row) + " exists already",
                     "use the mode merge or replace");
-        } else if (shape.isWhole()) {
-            matches.add(row.cells(), Tuple.of(node.id).encode());
+
         } else {
             new Edit(label.name(), row).addTo(edits, node.id);
         }
@@ -345,63 +328,6 @@ final class NodeJoin {
         }
     }
 
-    /** Decides what becomes of each node of a snapshot, and passes that on to its relationships. */
-    private void joinById(Iterator<KeyedBytes> mentions, PeekingCursor found) {
-        String nodeId = "";
-        Candidate node = null;
-        while (mentions.hasNext()) {
-            KeyedBytes record = mentions.next();
-            Mention next = Mention.decode(record.value());
-            String id = Tuple.decode(record.key()).string(0);
-            if (next.isNode()) {
-                var ids = new LinkedHashSet<UUID>();
-                byte[] key = Tuple.of(id).encode();
-                for (KeyedBytes match = found.peek();
-                        match != null && Arrays.equals(match.key(), key);
-                        match = found.peek()) {
-                    ids.add((UUID) Objects.requireNonNull(Tuple.decode(match.value()).get(0)));
-                    found.next();
-                }
-                nodeId = id;
-                node = joinSnapshotNode(next, ids);
-            } else if (node != null && id.equals(nodeId)) {
-                // Only a node that was refused is missing.
-                new RelationshipJoin.End(
-                                next.end(),
-                                node.id,
-                                node.isNew,
-                                next.isSource() ? record.value() : new byte[0])
-                        .addTo(ends);
-            }
-        }
-    }
-
-    private Candidate joinSnapshotNode(Mention row, SequencedSet<UUID> found) {
-        TableShape shape = out.tables.shapes().get(row.shape());
-        if (found.isEmpty()) {
-            List<String> key = List.of(out.tables.label(shape.name()).key().orElseThrow());
-            return new Candidate(
-                    out.insert(
-                            shape,
-                            TableShape.decode(row.cells()),
-                            List.of(),
-                            key,
-                            _ -> false,
-                            row.location()),
-                    row.key(),
-                    true);
-        }
-        if (found.size() > 1) {
-            out.refuse(
-                    row.location(),
-                    "the keys of the labels %s find different nodes"
-                            .formatted(String.join(" and ", shape.labels())),
-                    "delete one of these nodes, or give the labels keys that agree");
-        }
-        new Edit(shape.name(), row).addTo(edits, found.getFirst());
-        return new Candidate(found.getFirst(), row.key(), false);
-    }
-
     private void applyEdits(PeekingCursor sorted) {
         var lookup = new SortedLookup(out.branch, space -> space.rowPrefix(out.nodes.type()));
         for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
@@ -410,28 +336,18 @@ final class NodeJoin {
                     OpenRow.of(
                             out.nodes.decode(lookup.get(id, 0, id.length).orElseThrow().value()));
             var removedLabels = new HashSet<String>();
-            var loadedLabels = new LinkedHashSet<String>();
+
             OpenValues.ByName properties = before.properties();
             byte[] location = JoinedRows.SYNC;
             for (KeyedBytes next = first; next != null; next = sorted.peek(id)) {
                 Edit edit = Edit.of(next);
                 Mention row = edit.row();
                 if (row == null) {
-                    removedLabels.addAll(out.tables.coveredWith(edit.label()));
+                    removedLabels.add(edit.label());
                 } else {
                     assert row.isNode() : "the end of a relationship edits a node";
                     TableShape shape = out.tables.shapes().get(row.shape());
-                    if (shape.isWhole() && !loadedLabels.isEmpty()) {
-                        out.refuse(
-                                row.location(),
-                                "the graph has one node for this one and that of "
-                                        + out.text(location),
-                                "take one of their labels from that node");
-                    }
-                    loadedLabels.addAll(shape.labels());
-                    if (out.mode == LoadRequest.Mode.SYNC) {
-                        removedLabels.addAll(out.tables.coveredWith(shape.name()));
-                    }
+
                     properties =
                             shape.applied(
                                     out.tables.properties(shape, TableShape.decode(row.cells())),
@@ -443,14 +359,7 @@ final class NodeJoin {
                 sorted.next();
             }
             List<String> names =
-                    Stream.concat(
-                                    before.labels().stream()
-                                            .filter(name ->
-                                                    loadedLabels.contains(name)
-                                                            || !removedLabels.contains(name)),
-                                    loadedLabels.stream())
-                            .distinct()
-                            .toList();
+                    before.labels().stream().filter(name -> !removedLabels.contains(name)).toList();
             if (names.isEmpty()) {
                 out.delete(before, List.of(), location);
             } else {

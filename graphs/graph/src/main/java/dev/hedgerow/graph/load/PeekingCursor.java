@@ -38,7 +38,7 @@ public final class PeekingCursor {
     }
 
     /** Takes the next record only, even if others have the same key. */
-    void next() {
+    public void next() {
         advance();
     }
 

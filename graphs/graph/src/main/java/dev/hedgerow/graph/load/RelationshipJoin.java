@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
@@ -226,7 +227,7 @@ final class RelationshipJoin {
             boolean syncs = out.mode == LoadRequest.Mode.SYNC;
             if (key.isPresent()) {
                 joinByKey(key.get());
-            } else if (syncs || out.tables.isSnapshot()) {
+            } else if (syncs) {
                 joinAsMultisets();
             } else {
                 joinByEnds();
@@ -323,8 +324,8 @@ final class RelationshipJoin {
          * which an unequal row means, and it must not inherit the other properties of just any.
          */
         private void joinAsMultisets() {
-            if (rows.size() == 1 && stored.size() == 1) {
-                update(rows.getFirst(), stored.values().iterator().next());
+            if (rows.size() == 1 && stored.size() <= 1) {
+                joinByEnds();
                 return;
             }
             var byValues = new HashMap<List<String>, Map<String, Deque<OpenRow>>>();
@@ -356,26 +357,19 @@ final class RelationshipJoin {
                     update(row, equal.removeFirst());
                 }
             }
-            if (unequal.isEmpty() || stored.isEmpty() || out.mode == LoadRequest.Mode.SYNC) {
-                unequal.forEach(this::insert);
-            } else {
-                out.refuse(
-                        unequal.getFirst().mention().location(),
-                        "the graph has other parallel %s with these ends, so this one can be new or changed"
-                                .formatted(type),
-                        "name their key with --by %s=PROPERTY, or replace them with --sync"
-                                .formatted(type));
+            var ordinals = new HashMap<OpenValues.ByName, AtomicLong>();
+            for (Row row : unequal) {
+                out.insertParallel(
+                        type,
+                        row.properties(),
+                        ends,
+                        ordinals.computeIfAbsent(row.properties(), _ -> new AtomicLong()),
+                        row.mention().location());
             }
         }
 
-        private String values(OpenValues.ByName properties, List<String> columns) {
-            if (out.tables.isSnapshot()) {
-                return properties.entrySet().stream()
-                        .map(each ->
-                                OpenValues.canonical(each.getKey())
-                                        + OpenValues.canonical(each.getValue()))
-                        .collect(Collectors.joining("\n"));
-            }
+        private static String values(OpenValues.ByName properties, List<String> columns) {
+
             return columns.stream()
                     .map(properties::get)
                     .map(value -> value == null ? "" : OpenValues.canonical(value))

@@ -12,7 +12,7 @@ import java.util.List;
  * sorts, so that of a batch's row is a file number and a line, and becomes text only for a
  * violation. Other locations are UTF-8, which never has the byte that begins such a pair.
  */
-final class SourceLocations {
+public final class SourceLocations {
     private static final byte NUMBERED = (byte) 0xff;
     private static final int FILE = 1;
     private static final int LINE = FILE + Integer.BYTES;
@@ -23,14 +23,14 @@ final class SourceLocations {
     private final List<String> files = new ArrayList<>();
 
     /** The number of a file. */
-    int number(String file) {
+    public int number(String file) {
         if (files.isEmpty() || !files.getLast().equals(file)) {
             files.add(file);
         }
         return files.size() - 1;
     }
 
-    static byte[] encode(int file, long line) {
+    public static byte[] encode(int file, long line) {
         return ByteBuffer.allocate(LINE + Long.BYTES)
                 .put(NUMBERED)
                 .putInt(file)
@@ -38,8 +38,12 @@ final class SourceLocations {
                 .array();
     }
 
-    static byte[] encode(String text) {
+    public static byte[] encode(String text) {
         return text.substring(Math.max(0, text.length() - TEXT_MAX)).getBytes(UTF_8);
+    }
+
+    public String decode(byte[] location) {
+        return decode(location, 0, location.length);
     }
 
     String decode(byte[] bytes, int from, int to) {

@@ -2,23 +2,18 @@ package dev.hedgerow.graph.load;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RawVector;
-import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.ValueMap;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.TextValues;
-import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.ExternalSorter;
-import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -49,10 +44,6 @@ import org.jspecify.annotations.Nullable;
  * relationships with the stored ones. Both are sort-merge joins, so memory does not depend on the
  * number of rows. Their result is loaded like the rows of a typed graph, which checks all
  * constraints.
- *
- * <p>A {@linkplain LoadRequest.Snapshot snapshot} names the ends of its relationships by ids of its
- * own. So only its nodes are joined by key, and the result is joined with its nodes and ends by
- * that id.
  */
 final class TableLoad implements AutoCloseable {
     /** Of labels, of relationship types, and of sets of columns. */
@@ -73,12 +64,10 @@ final class TableLoad implements AutoCloseable {
     private final IdentityHashMap<TableShape, Map<String, String>> declared =
             new IdentityHashMap<>();
 
-    private final ExternalSorter byId;
-
-    private final Set<String> covered;
-    private final Map<String, Optional<String>> typeKeys = new HashMap<>();
+    private final Map<String, String> importedNodeKeys;
+    private final Map<String, String> importedTypeKeys;
     private @Nullable List<KeyedBytes> kept;
-    private @Nullable List<KeyedBytes> keptById;
+
     private long relationships;
     private long keys;
     private boolean hasUnread;
@@ -99,8 +88,7 @@ final class TableLoad implements AutoCloseable {
     /**
      * A row of a table, or one end of a relationship, in the sorter.
      *
-     * @param cells encoded; empty for the target of a relationship, whose source has them. Under
-     *     its keys, a node of a snapshot has its id here
+     * @param cells encoded; empty for the target of a relationship, whose source has them
      * @param end for a relationship, twice its number, and one more for its target; else {@link
      *     #NODE}
      */
@@ -186,28 +174,15 @@ final class TableLoad implements AutoCloseable {
     TableLoad(
             LoadRequest.Tables tables,
             RowMapper rowMapper,
+            List<Dataset> datasets,
             LoadRequest.Limits limits,
             Violations violations) {
         this.tables = tables;
         this.rowMapper = rowMapper;
         this.violations = violations;
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
-        byId = new ExternalSorter(limits.folder(), limits.partBytes());
-        covered =
-                ValueMap.setOf(
-                        tables.snapshot().map(LoadRequest.Snapshot::labels).orElse(List.of()));
-        covered.stream()
-                .filter(tables.keys()::containsKey)
-                .sorted()
-                .forEach(name ->
-                        labels.put(
-                                name,
-                                new Label(
-                                        labels.size(),
-                                        name,
-                                        Optional.ofNullable(tables.keys().get(name)),
-                                        true,
-                                        new ArrayList<>())));
+        importedNodeKeys = Dataset.simpleKeys(datasets, true);
+        importedTypeKeys = Dataset.simpleKeys(datasets, false);
     }
 
     /** The first bytes of the records of a key in a sorter. No such prefix begins another one. */
@@ -233,12 +208,7 @@ final class TableLoad implements AutoCloseable {
      * @throws HedgerowException INVALID_REQUEST if the table does not say which entities it means
      */
     void add(RowBatch batch, int file) {
-        if (isSnapshot()) {
-            for (int row = 0; row < batch.size(); row++) {
-                var _ = add(batch.row(row), file);
-            }
-            return;
-        }
+
         int number = shapeNumber(batch);
         TableShape shape = shapes.get(number);
         List<RawVector> vectors = shape.columns().stream().map(batch.values()::get).toList();
@@ -256,135 +226,6 @@ final class TableLoad implements AutoCloseable {
                 addRelationship(batch, row, number, file, cells);
             }
         }
-    }
-
-    boolean isSnapshot() {
-        return tables.snapshot().isPresent();
-    }
-
-    /** Adds a row of a snapshot, and returns the size of its properties in bytes. */
-    int add(Row row, int file) {
-        return switch (row) {
-            case Row.NodeRow node when node.type().equals(OpenRow.NODE) -> addWhole(node, file);
-            case Row.EdgeRow edge -> addWhole(edge, file);
-            // The retired ids of another graph mean nothing here.
-            case Row.NodeRow _ -> 0;
-            case Row.BadRow bad -> {
-                violations.add(bad.violation());
-                addUnread();
-                yield 0;
-            }
-        };
-    }
-
-    private OpenValues.ByName properties(Map<String, @Nullable Object> values, Object location) {
-        Property property =
-                rowMapper.schema().edges().getFirst().shape().property(OpenRow.PROPERTIES);
-        Object raw = values.get(property.name());
-        return raw == null
-                ? OpenValues.ByName.EMPTY
-                : raw instanceof OpenValues.ByName typed
-                        ? typed
-                        : switch (Values.typed(property, raw, location.toString())) {
-                            case Values.Typed(Object typed) ->
-                                    (OpenValues.ByName) Objects.requireNonNull(typed);
-                            case Values.Refused(Violation violation) -> {
-                                violations.add(violation);
-                                yield OpenValues.ByName.EMPTY;
-                            }
-                        };
-    }
-
-    private int addWhole(Row.NodeRow node, int file) {
-        OpenValues.ByName properties = properties(node.values(), node.place());
-        List<String> names = OpenRow.names(node.values().get("labels"));
-        List<Label> keyed =
-                names.stream()
-                        .sorted()
-                        .map(labels::get)
-                        .filter(Objects::nonNull)
-                        .filter(label -> properties.containsKey(label.key().orElseThrow()))
-                        .toList();
-        if (keyed.isEmpty()) {
-            violations.add(
-                    node.place().toString(),
-                    "the node (%s) has no key, so it cannot be found again"
-                            .formatted(
-                                    names.stream()
-                                            .map(name -> ":" + name)
-                                            .collect(Collectors.joining())),
-                    "name the property that identifies the nodes of its label, with --by LABEL=PROPERTY");
-            return 0;
-        }
-        int shape = wholeShape(keyed.getFirst().name(), names, List.of());
-        byte[] id = Tuple.of(String.valueOf(node.values().get("id"))).encode();
-        // The stored node can lack any of the labels, so each one looks for it.
-        for (Label label : keyed) {
-            KeyValue key =
-                    KeyValue.of(
-                            Objects.requireNonNull(properties.get(label.key().orElseThrow())),
-                            false);
-            add(label, new Mention(shape, file, node.place().line(), key, id, Mention.NODE));
-        }
-        byte[] cells = Values.encode(properties);
-        byId.add(
-                Tuple.of(String.valueOf(node.values().get("id")), 0).encode(),
-                new Mention(
-                                shape,
-                                file,
-                                node.place().line(),
-                                KeyValue.of("", false),
-                                cells,
-                                Mention.NODE)
-                        .encode());
-        return cells.length;
-    }
-
-    private int addWhole(Row.EdgeRow edge, int file) {
-        OpenValues.ByName properties = properties(edge.values(), edge.place());
-        String type = String.valueOf(edge.values().get("type"));
-        keyOfType(type)
-                .filter(key -> !properties.containsKey(key))
-                .ifPresentOrElse(
-                        key ->
-                                violations.add(
-                                        edge.place().toString(),
-                                        "the relationship %s has no `%s`".formatted(type, key),
-                                        "give it one, or name no key for its type"),
-                        () -> {
-                            int shape =
-                                    wholeShape(
-                                            type,
-                                            List.of(type),
-                                            List.of(OpenRow.NODE, OpenRow.NODE));
-                            for (int end = 0; end < 2; end++) {
-                                byId.add(
-                                        Tuple.of(
-                                                        String.valueOf(
-                                                                (end == 0 ? edge.from() : edge.to())
-                                                                        .getFirst()),
-                                                        1)
-                                                .encode(),
-                                        new Mention(
-                                                        shape,
-                                                        file,
-                                                        edge.place().line(),
-                                                        KeyValue.of("", false),
-                                                        end == 0
-                                                                ? Values.encode(properties)
-                                                                : new byte[0],
-                                                        2 * relationships + end)
-                                                .encode());
-                            }
-                            relationships++;
-                        });
-        return Values.encode(properties).length;
-    }
-
-    private int wholeShape(String name, List<String> names, List<String> ends) {
-        return shapeNumber(
-                List.of(name, names, ends),
-                () -> new TableShape(name, ends, List.of(), Optional.empty(), names, true));
     }
 
     private @Nullable Object cell(RowBatch batch, RawVector vector, int row) {
@@ -573,9 +414,7 @@ final class TableLoad implements AutoCloseable {
                 ends,
                 columns,
                 Optional.of(textColumns(columns, key))
-                        .filter(_ -> tables.textFiles().contains(batch.file())),
-                names.subList(0, 1),
-                false);
+                        .filter(_ -> tables.textFiles().contains(batch.file())));
     }
 
     private static List<TextValues.Column> textColumns(List<String> columns, Optional<String> key) {
@@ -620,7 +459,8 @@ final class TableLoad implements AutoCloseable {
                         .toList();
         Optional<String> given =
                 Optional.ofNullable(tables.keys().get(label))
-                        .or(() -> rowMapper.schema().importedKey(true, label).filter(isColumn));
+                        .or(() ->
+                                Optional.ofNullable(importedNodeKeys.get(label)).filter(isColumn));
         if (given.isEmpty() && unique.size() > 1 && !unique.contains(DEFAULT_KEY)) {
             throw withoutKey(
                     "%s are unique for %s".formatted(String.join(" and ", unique), label), label);
@@ -646,7 +486,7 @@ final class TableLoad implements AutoCloseable {
      */
     void finish(LoadRequest.Mode mode, boolean isSmall) {
 
-        for (String name : hasUnread || isSnapshot() ? Set.<String>of() : tables.keys().keySet()) {
+        for (String name : hasUnread ? Set.<String>of() : tables.keys().keySet()) {
             if (!shapes.isEmpty()
                     && !labels.containsKey(name)
                     && shapes.stream().noneMatch(shape -> shape.name().equals(name))) {
@@ -666,7 +506,6 @@ final class TableLoad implements AutoCloseable {
         }
         if (isSmall) {
             kept = list(sorter);
-            keptById = list(byId);
         }
     }
 
@@ -674,13 +513,6 @@ final class TableLoad implements AutoCloseable {
         var all = new ArrayList<KeyedBytes>();
         records.sorted().forEachRemaining(all::add);
         return all;
-    }
-
-    /**
-     * The nodes of a snapshot with their properties, each followed by the ends that have its id.
-     */
-    Iterator<KeyedBytes> mentionsById() {
-        return keptById == null ? byId.sorted() : keptById.iterator();
     }
 
     Iterator<KeyedBytes> mentions() {
@@ -704,20 +536,12 @@ final class TableLoad implements AutoCloseable {
         return shapes;
     }
 
-    /** The labels that a node loses in a sync, if it has this one and no row. */
-    Set<String> coveredWith(String label) {
-        return isSnapshot() ? covered : Set.of(label);
-    }
-
     /** The relationship types that a sync covers. */
     Set<String> syncedTypes() {
-        return tables.snapshot()
-                .map(snapshot -> ValueMap.setOf(snapshot.types()))
-                .orElseGet(() ->
-                        shapes.stream()
-                                .filter(shape -> !shape.isOfNodes())
-                                .map(TableShape::name)
-                                .collect(Collectors.toSet()));
+        return shapes.stream()
+                .filter(shape -> !shape.isOfNodes())
+                .map(TableShape::name)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -725,34 +549,18 @@ final class TableLoad implements AutoCloseable {
      * two nodes, if the load lacks them.
      */
     boolean covers(OpenRow source, String type, OpenRow target) {
-        return isSnapshot()
-                ? hasKey(source) && hasKey(target)
-                : shapes.stream()
-                        .anyMatch(shape ->
-                                !shape.isOfNodes()
-                                        && shape.name().equals(type)
-                                        && source.labels().contains(shape.ends().getFirst())
-                                        && target.labels().contains(shape.ends().getLast()));
-    }
-
-    private boolean hasKey(OpenRow node) {
-        return node.labels().stream()
-                .map(labels::get)
-                .filter(Objects::nonNull)
-                .anyMatch(label -> node.properties().containsKey(label.key().orElseThrow()));
+        return shapes.stream()
+                .anyMatch(shape ->
+                        !shape.isOfNodes()
+                                && shape.name().equals(type)
+                                && source.labels().contains(shape.ends().getFirst())
+                                && target.labels().contains(shape.ends().getLast()));
     }
 
     /** The key property of a relationship type. */
     Optional<String> keyOfType(String type) {
-        return typeKeys.computeIfAbsent(
-                type,
-                _ ->
-                        Optional.ofNullable(
-                                        tables.snapshot()
-                                                .map(LoadRequest.Snapshot::typeKeys)
-                                                .orElse(tables.keys())
-                                                .get(type))
-                                .or(() -> rowMapper.schema().importedKey(false, type)));
+        return Optional.ofNullable(tables.keys().get(type))
+                .or(() -> Optional.ofNullable(importedTypeKeys.get(type)));
     }
 
     /** The properties in the cells of a row. */
@@ -775,6 +583,5 @@ final class TableLoad implements AutoCloseable {
     @Override
     public void close() {
         sorter.close();
-        byId.close();
     }
 }

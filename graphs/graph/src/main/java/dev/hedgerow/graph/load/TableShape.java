@@ -24,17 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param name a label, or a relationship type
  * @param ends the labels of the source and the target; empty for nodes
  * @param inferred by column, its type, if the file has only texts
- * @param labels all that a new entity gets, or its type
- * @param isWhole whether the rows are those of a snapshot, which have no columns, and all
- *     properties as their cells
  */
 record TableShape(
         String name,
         List<String> ends,
         List<String> columns,
-        Optional<List<TextValues.Column>> inferred,
-        List<String> labels,
-        boolean isWhole) {
+        Optional<List<TextValues.Column>> inferred) {
     private static final ValueType MAP = new ValueType.OpenMap();
 
     boolean isOfNodes() {
@@ -120,7 +115,7 @@ record TableShape(
             OpenValues.ByName stored,
             @Nullable String key,
             boolean replaces) {
-        var all = new HashMap<String, Object>(replaces || isWhole ? Map.of() : stored);
+        var all = new HashMap<String, Object>(replaces ? Map.of() : stored);
         columns.forEach(all::remove);
         all.putAll(row);
         if (key != null && inferred.isPresent()) {

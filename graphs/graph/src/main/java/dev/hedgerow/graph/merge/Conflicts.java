@@ -14,12 +14,16 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.store.Tuple;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -38,6 +42,7 @@ final class Conflicts {
     private final Violations violations;
     private final TreeMap<String, ConflictRow> conflicts = new TreeMap<>();
     private final MergePreview.Page listing;
+    private final Set<String> used = new HashSet<>();
     private @Nullable String last;
     private long total;
 
@@ -108,6 +113,9 @@ final class Conflicts {
      * @param digest of the three values
      */
     Resolution.@Nullable Choice choice(String id, Supplier<String> digest) {
+        if (isResolved(id)) {
+            used.add(id);
+        }
         Resolution resolution = resolutions.getOrDefault(id, otherwise);
         if (resolution instanceof Resolution.Decision(String seen, Resolution.Choice choice)) {
             if (seen.equals(digest.get())) {
@@ -116,6 +124,17 @@ final class Conflicts {
             resolution = otherwise;
         }
         return resolution instanceof Resolution.Choice choice ? choice : null;
+    }
+
+    /** Fails with INVALID_REQUEST if a resolution names no conflict. */
+    void requireResolutionsUsed() {
+        for (String id : resolutions.keySet()) {
+            if (!used.contains(id)) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "There is no conflict of %s to resolve".formatted(id));
+            }
+        }
     }
 
     /** Whether the request names this conflict. */

@@ -127,7 +127,7 @@ public final class Differences {
             }
             while (refs.hasNext()) {
                 Ref ref = refs.next();
-                boolean isNew = seen.add(ref);
+                boolean isNew = !ref.isHidden() && seen.add(ref);
                 step.accept(isNew ? SEEN_BYTES : 0);
                 if (isNew) {
                     return ref;

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.branch.ChangePage;
+import dev.hedgerow.graph.dataset.DatasetChanges;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.migration.MergeSchemas;
@@ -71,6 +72,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private final RowMapper before;
     private final RowMapper after;
     private final ChangePage page;
+    private final DatasetChanges datasets;
     private final Counts.Tally tally = new Counts.Tally();
     private final Counts.Tally recreated = new Counts.Tally();
 
@@ -95,6 +97,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         before = context.rows(schemas.target().version());
         after = schemas.rows();
         page = new ChangePage(listing);
+        datasets = new DatasetChanges(context, ours, sides.theirs(), after);
         if (isVisible) {
             context.history()
                     .redefined(before.schema(), after.schema())
@@ -126,7 +129,9 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     /** Adds a row that the merge writes. */
     @Override
     public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> stored) {
-        if (!isVisible) {
+        if (ref.isHidden()) {
+            addHidden((Ref.NodeRef) ref, stored);
+        } else if (!isVisible) {
             tally.add(after.typeName(ref), kind);
             page.add(ref, kind, schema, stored);
         } else if (redefined.containsKey(ref.type())) {
@@ -144,6 +149,29 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                     ref,
                     change.oldValues().filter(_ -> has(before, ref)).orElse(null),
                     change.newValues().orElse(null));
+        }
+    }
+
+    private void addHidden(Ref.NodeRef ref, Supplier<Change> stored) {
+        if (!isVisible) {
+            return;
+        }
+        ResourceAccount.current().checkpoint();
+        Change change = stored.get();
+        if (datasets.add(
+                ref,
+                change,
+                row ->
+                        new DatasetChanges.Visible(
+                                sides.base(row),
+                                sides.read(ours, row),
+                                sides.read(sides.theirs(), row)))) {
+            Tuple row =
+                    Tuple.of(
+                            ref.type(),
+                            ref.key(),
+                            encoded(parts(after, ref, change.newValues().orElse(null))));
+            hashes.add(sha.digest(row.encode()), NOTHING);
         }
     }
 
@@ -209,6 +237,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 ours.head(),
                 after.schema(),
                 steps,
+                datasets.sentences(),
                 tally.counts(),
                 recreated.counts(),
                 page.changes(),
@@ -236,6 +265,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         nameEnds();
         hashes.sorted().forEachRemaining(row -> sha.update(row.key()));
         sha.update(Tuple.ofAll(steps.stream().map(DescribedStep::text).toList()).encode());
+        datasets.sentences().forEach(each -> sha.update(Tuple.of(each).encode()));
         return HexFormat.of().formatHex(sha.digest());
     }
 
@@ -358,7 +388,8 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     @Override
     public void close() {
         try (written;
-                ends) {
+                ends;
+                datasets) {
             hashes.close();
         }
     }

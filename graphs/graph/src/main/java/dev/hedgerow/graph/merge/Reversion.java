@@ -211,7 +211,7 @@ public final class Reversion {
             var tally = new Counts.Tally();
             var changes = new ArrayList<Change>();
             for (ChangeSet.StagedEntity entry : changeSet.all()) {
-                if (entry.isChanged()) {
+                if (entry.isChanged() && !entry.ref().isHidden()) {
                     tally.add(rowMapper.typeName(entry.ref()), entry.kind());
                     if (changes.size() < MergePreview.CHANGES_MAX) {
                         changes.add(rowMapper.change(entry));

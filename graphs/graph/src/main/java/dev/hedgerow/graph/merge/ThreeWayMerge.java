@@ -6,6 +6,8 @@ import dev.hedgerow.graph.MergeConflict.Side;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.graph.dataset.Baseline;
+import dev.hedgerow.graph.dataset.Datasets;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.value.MergedValue;
@@ -57,6 +59,7 @@ final class ThreeWayMerge {
     private final Violations violations;
     private final Conflicts conflicts;
     private final Collisions collisions;
+    private final MergeRequest request;
     private final boolean isRevert;
     private Consumer<Ref.NodeRef> joins = _ -> {};
     private Consumer<RowVersions> absorbed = _ -> {};
@@ -72,6 +75,7 @@ final class ThreeWayMerge {
             MergePreview.Page listing) {
 
         this.sides = sides;
+        this.request = request;
         this.rowMapper = sides.rows();
         this.target = sides.schemas().target();
 
@@ -172,6 +176,9 @@ final class ThreeWayMerge {
         if (Objects.equals(ours, base) || Objects.equals(ours, theirs)) {
             return theirs;
         }
+        if (row.ref().type() == Schema.BASELINE.number()) {
+            return mergeBaseline(row);
+        }
         if (ours == null || theirs == null) {
             String problem =
                     againstDeletion(
@@ -185,6 +192,23 @@ final class ThreeWayMerge {
         return rowMapper.of(row.ref()).isOpen()
                 ? byName(row, ours, theirs, row.areTwo())
                 : properties(row, ours, theirs);
+    }
+
+    /** A baseline follows its visible row, whose conflicts are recorded when that row is merged. */
+    private @Nullable Map<Integer, Object> mergeBaseline(RowVersions row) {
+        Ref subject = Baseline.subject(row.ref());
+        if (rowMapper.schema().find(subject.type()).isEmpty()) {
+            return row.ours();
+        }
+        var unlisted =
+                new MergePreview.Page(MergePreview.Page.FIRST.changes(), 0, Optional.empty());
+        Map<Integer, Object> visible =
+                new ThreeWayMerge(sides, request, violations.fresh(), unlisted)
+                        .choose(sides.versions(subject));
+        try (var datasets = new Datasets(sides.schemas().context(), sides.ours(), rowMapper)) {
+            return datasets.baseline(row.ref().tuple().string(0))
+                    .merge(subject, row.base(), row.ours(), row.theirs(), visible);
+        }
     }
 
     private static String againstDeletion(RowVersions row, String change) {
@@ -488,8 +512,7 @@ final class ThreeWayMerge {
     }
 
     /** The choice for a conflict of whole rows; null if there is none. */
-    private Resolution.@Nullable Choice wholeRow(
-            RowVersions row, MergeConflict.Kind kind, String problem) {
+    Resolution.@Nullable Choice wholeRow(RowVersions row, MergeConflict.Kind kind, String problem) {
         EntityKey key = rowMapper.key(row.ref());
         String id = key.toString();
         // a policy for all conflicts must not fuse two entities

@@ -113,6 +113,10 @@ public final class MergeSchemas {
                                                 || property.filler().isPresent()));
     }
 
+    public GraphContext context() {
+        return context;
+    }
+
     /** The rows with the schema after the merge. */
     public RowMapper rows() {
         return result;

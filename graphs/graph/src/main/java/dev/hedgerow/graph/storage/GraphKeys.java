@@ -23,7 +23,7 @@ public final class GraphKeys {
     public static final Subspace GRAPH = new Subspace(18, "graph");
 
     /** The number of elements of a branch's keys that identify the graph and the branch. */
-    static final int BRANCH_DEPTH = 2;
+    public static final int BRANCH_DEPTH = 2;
 
     private GraphKeys() {}
 
@@ -308,5 +308,12 @@ public final class GraphKeys {
         Tuple rest = inBranch(key);
         return new EdgeRef(
                 Math.toIntExact(rest.number(1)), rest.tuple(3), rest.tuple(2), rest.from(4));
+    }
+
+    /**
+     * Written by the import whose commit is an initial baseline, and the name of its protection.
+     */
+    public static Key firstImport(GraphId graph) {
+        return GRAPH.key(graph.value(), "fi");
     }
 }

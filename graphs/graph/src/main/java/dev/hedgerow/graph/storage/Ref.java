@@ -9,6 +9,11 @@ import dev.hedgerow.store.Tuple;
 public sealed interface Ref {
     int type();
 
+    /** Whether it is a row of a dataset, which no reader of changes may see. */
+    default boolean isHidden() {
+        return type() < 0;
+    }
+
     /** The key within its type, as one tuple. */
     default Tuple tuple() {
         return switch (this) {

@@ -277,7 +277,9 @@ public final class Committer {
                                     requested,
                                     CONFLICT_KEYS_MAX)
                             .stream()
-                            .filter(ref -> rowMapper.schema().find(ref.type()).isPresent())
+                            .filter(ref ->
+                                    !ref.isHidden()
+                                            && rowMapper.schema().find(ref.type()).isPresent())
                             .limit(CONFLICT_KEYS_MAX)
                             .map(ref -> rowMapper.key(ref).toString())
                             .toList();

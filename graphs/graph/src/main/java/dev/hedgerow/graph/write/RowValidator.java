@@ -137,7 +137,7 @@ public final class RowValidator {
     public void add(Change change) {
         Ref ref = ref(change);
         var row = new StatementRow(change, rowMapper.of(ref).check());
-        List<Violation> refused = row.violations();
+        List<Violation> refused = ref.isHidden() ? List.of() : row.violations();
         refused.forEach(violations::add);
         if (refused.isEmpty()) {
             // A commit can have to read the old values.

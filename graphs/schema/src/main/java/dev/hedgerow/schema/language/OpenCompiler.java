@@ -188,23 +188,12 @@ final class OpenCompiler {
                         .toList();
         List<String> properties = named.isEmpty() ? own : named;
         String word = mark.name().text();
-        if (word.equals("imported")) {
-            String source = options(mark, 0, "from").getOrDefault("from", "");
-            if (OpenValues.problemOfName(source).isPresent()) {
-                problems.report(
-                        mark.name(),
-                        "@imported needs the name of a source",
-                        "write @imported(from: \"name\")");
-            } else {
-                add(mark.name(), "", Kind.IMPORTED, own, source);
-            }
-            return;
-        }
+
         if (!List.of("index", "unique", "key").contains(word)) {
             problems.report(
                     mark.name(),
                     "an open schema has no @%s here".formatted(word),
-                    "there are @unique, @key, @index, @merge and @imported; @required and @typed name the constraints of a property");
+                    "there are @unique, @key, @index and @merge; @required and @typed name the constraints of a property");
             return;
         }
         Kind search = word.equals("index") ? searchKind(mark) : null;

@@ -113,7 +113,7 @@ final class OpenPrinter {
                             rule.leader()
                                     .map(name -> OpenCompiler.WITH + ": " + Printer.quoted(name))
                                     .orElse(rule.argument()));
-            case IMPORTED -> arguments.add("from: " + Printer.quoted(rule.argument()));
+
             default -> {}
         }
         if (!rule.options().settings().isEmpty()) {
@@ -137,7 +137,6 @@ final class OpenPrinter {
                     case EXISTENCE -> "required";
                     case PROPERTY_TYPE -> "typed";
                     case MERGE_POLICY -> "merge";
-                    case IMPORTED -> "imported";
                 };
         return " @" + word + (arguments.isEmpty() ? "" : "(" + String.join(", ", arguments) + ")");
     }

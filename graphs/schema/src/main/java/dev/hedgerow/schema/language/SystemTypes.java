@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Types that no schema text declares: that of the saved queries, which every schema has, and those
- * of open graphs.
+ * Types that no schema text declares: those of saved queries and datasets, which every schema has,
+ * and those of open graphs.
  */
 public final class SystemTypes {
     /** The most rules of an open schema. */
@@ -66,7 +66,55 @@ public final class SystemTypes {
                             new RowDefinition.NextNumbers(8, 1)),
                     List.of());
 
+    /** The mapping of one table of a dataset. Rows store the key properties only in their key. */
+    public static final NodeType DATASET =
+            hidden(
+                    -1,
+                    "_Dataset",
+                    property(1, "dataset", Scalar.STRING, true),
+                    property(2, "ofNodes", Scalar.BOOL, true),
+                    property(3, "table", Scalar.STRING, true),
+                    property(4, "key", new ValueType.ListOf(Scalar.STRING), true),
+                    new Property(
+                            5,
+                            "files",
+                            new ValueType.ListOf(Scalar.STRING),
+                            true,
+                            Optional.empty(),
+                            Optional.empty(),
+                            List.of(new Annotation("merge", Optional.of("union"), Map.of()))),
+                    property(6, "declaration", Scalar.STRING, true),
+                    property(7, "options", Scalar.STRING, true),
+                    property(8, "type", Scalar.I64, true),
+                    property(9, "initial", Scalar.BOOL, true));
+
+    /** What a dataset last read for one node or relationship. */
+    public static final NodeType BASELINE =
+            hidden(
+                    -2,
+                    "_Baseline",
+                    property(1, "dataset", Scalar.STRING, true),
+                    property(2, "type", Scalar.I64, true),
+                    property(3, "row", Scalar.BLOB, true),
+                    property(4, "values", Scalar.BLOB, true),
+                    property(5, "version", Scalar.I64, true),
+                    property(6, "owned", Scalar.BOOL, true),
+                    property(7, "table", Scalar.STRING, true));
+
     private SystemTypes() {}
+
+    private static NodeType hidden(int number, String name, Property... properties) {
+        return new NodeType(
+                number,
+                name,
+                List.of(),
+                new RowDefinition(
+                        List.of(properties),
+                        List.of(1, 2, 3),
+                        List.of(),
+                        new RowDefinition.NextNumbers(properties.length + 1, 1)),
+                List.of());
+    }
 
     /** Version 1 of an open schema, without a seed. Its rules are numbered in their order. */
     public static Schema open(List<LabelRule> rules) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class OpenImportTest {
-    private static final Map<String, Object> SYNC = Map.of("sync", true);
+    private static final Map<String, Object> SYNC = Map.of("sync", true, "dataset", "default");
 
     private LiveServer server;
     private String token = "";
@@ -71,11 +71,10 @@ final class OpenImportTest {
         var choices = new HashMap<>(options);
         choices.put("graph", graph);
         choices.putIfAbsent("on", "main");
-        boolean preview = choices.remove("preview") != null;
-        return run(
-                choices,
-                Map.of("graph", graph, "on", choices.get("on"), "preview", preview),
-                files);
+        var load = new HashMap<String, Object>(Map.of("graph", graph, "on", choices.get("on")));
+        List.of("preview", "policy")
+                .forEach(name -> load.compute(name, (_, _) -> choices.remove(name)));
+        return run(choices, load, files);
     }
 
     private static List<String> counts(Answer answer) {
@@ -132,7 +131,7 @@ final class OpenImportTest {
     }
 
     @Test
-    void tableOfRelationshipsNeedsItsChoicesAgain() {
+    void tableOfRelationshipsKeepsItsChoices() {
         String table = "home,away\na,b\n";
         ok(server.post("/v1/graphs", Map.of("name", graph)));
         ok(
@@ -143,7 +142,8 @@ final class OpenImportTest {
                         "games.csv",
                         table));
 
-        assertThat(update(Map.of(), "games.csv", table).body()).contains("repeat its options");
+        assertThat(counts(update(Map.of(), "games.csv", table + "b,a\n")))
+                .containsExactly("Game +1 ~0 -0");
     }
 
     @Test
@@ -168,22 +168,27 @@ final class OpenImportTest {
     }
 
     @Test
-    void syncCoversTheLabelsAndTypesOfItsSourceAndNothingElse() {
+    void syncCoversTheRowsOfItsDatasetAndNothingElse() {
         create(
                 Map.of("by", Map.of("P", "k", "Town", "k")),
                 "a.cypher",
                 "CREATE (a:P:Old {k: 1})-[:IN]->(:Town {k: 1}), (a)-[:R]->(b:P {k: 2}), (a)-[:OLD]->(a), (:P {k: 3}), (:P {k: 4});");
         ok(
                 update(
-                        Map.of("by", Map.of("Other", "k")),
+                        Map.of("by", Map.of("Other", "k"), "dataset", "other"),
                         "a.cypher",
                         "CREATE (o:Other {k: 1})-[:R]->(o);"));
         query(
                 "MATCH (a:P {k: 1}), (b:P {k: 2}), (c:P {k: 3}) SET c:Starred, a:Starred CREATE (:P {own: true})-[:R]->(a), (:Note)-[:ABOUT]->(b)");
         String script = "CREATE (:New:P {k: 1});";
 
+        assertThat(update(SYNC, "a.cypher", script).json().get("conflicts")).hasSize(2);
         List<String> preview =
-                counts(update(Map.of("sync", true, "preview", true), "a.cypher", script));
+                counts(
+                        update(
+                                Map.of("sync", true, "policy", "theirs", "preview", true),
+                                "a.cypher",
+                                script));
 
         assertThat(preview)
                 .contains(
@@ -193,10 +198,11 @@ final class OpenImportTest {
                         "R +0 ~0 -1",
                         "P +0 ~0 -2",
                         "Town +0 ~0 -1");
-        assertThat(counts(update(SYNC, "a.cypher", script))).isEqualTo(preview);
+        assertThat(counts(update(Map.of("sync", true, "policy", "theirs"), "a.cypher", script)))
+                .isEqualTo(preview);
         assertThat(query("MATCH (n) RETURN labels(n) AS l, n.k, COUNT { (n)-->() } ORDER BY l"))
                 .isEqualTo(
-                        "[[['Note'],null,0],[['Other'],1,1],[['P'],null,1],[['P','Starred','New'],1,0],[['Starred'],3,0]]");
+                        "[[['Note'],null,0],[['Other'],1,1],[['P'],null,1],[['P','Starred','New'],1,0]]");
     }
 
     @Test
@@ -230,7 +236,11 @@ final class OpenImportTest {
                                         "CREATE (:A:P {k: 3}), (:A:P {k: 4}), (:P {k: 4});")
                                 .body())
                 .contains("find different nodes", "P with k '4' is already in");
-        ok(update(SYNC, "a.cypher", "CREATE (:A:P {k: 1}), (:A:P {k: 2});"));
+        ok(
+                update(
+                        Map.of("sync", true, "policy", "theirs"),
+                        "a.cypher",
+                        "CREATE (:A:P {k: 1}), (:A:P {k: 2});"));
         assertThat(query("MATCH (:Note)-->(n:A:P) RETURN n.k ORDER BY n.k")).isEqualTo("[[1],[2]]");
     }
 
@@ -242,13 +252,18 @@ final class OpenImportTest {
                 "CREATE (:P {k: 1})-[:IN]->(:Unit {k: 1});");
         ok(
                 update(
-                        Map.of("by", Map.of("Account", "k")),
+                        Map.of("by", Map.of("Account", "k"), "dataset", "crm"),
                         "crm.cypher",
                         "CREATE (:P {k: 1})-[:IN]->(:Account {k: 1});"));
 
         assertThat(counts(update(SYNC, "hr.cypher", "CREATE (:P {k: 1})-[:IN]->(:Unit {k: 1});")))
                 .isEmpty();
-        assertThat(counts(update(SYNC, "crm.cypher", "CREATE (:P {k: 1}), (:Account {k: 1});")))
+        assertThat(
+                        counts(
+                                update(
+                                        Map.of("sync", true, "dataset", "crm"),
+                                        "crm.cypher",
+                                        "CREATE (:P {k: 1}), (:Account {k: 1});")))
                 .containsExactly("IN +0 ~0 -1");
     }
 
@@ -369,7 +384,7 @@ final class OpenImportTest {
                                 "towns.csv",
                                 "id,name\n1,Bonn\n2,Kiel\n"));
 
-        assertThat(counts).contains("Person +1 ~1 -1", "Town +1 ~1 -0");
+        assertThat(counts).contains("Person +1 ~1 -0", "Town +1 ~1 -0");
         assertThat(
                         query(
                                 "MATCH (p:Person)-->(t) RETURN p.own, p.born.day, t.id, t.name ORDER BY p.mail"))

@@ -1,0 +1,620 @@
+package dev.hedgerow.uploads;
+
+import dev.hedgerow.api.Import;
+import dev.hedgerow.api.Import.ImportChoices;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ImportRequest;
+import dev.hedgerow.graph.ImportRequest.Format;
+import dev.hedgerow.graph.ImportRequest.Identity;
+import dev.hedgerow.graph.ImportRequest.Kind;
+import dev.hedgerow.imports.GraphRows;
+import dev.hedgerow.imports.ImportOptions;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.imports.ProposedTable;
+import dev.hedgerow.imports.RowProblem;
+import dev.hedgerow.imports.SchemaEdit;
+import dev.hedgerow.imports.StoredRows;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.uploads.ImportFolder.Converted;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the files of an import by the stored mapping of their dataset, and computes its next
+ * version.
+ *
+ * <p>Tables always become the rows of a typed schema. A typed graph has that schema itself, and for
+ * an open graph the mapping stores it.
+ */
+final class DatasetMapping implements StoredRows {
+    private static final String DEFAULT = "default";
+    private static final String OTHER_DATASET =
+            "Import the files into another dataset with --dataset, or remove this one with 'hedgerow dataset delete'";
+
+    /**
+     * With more names than an import has files, one is always absent, so further ones tell nothing.
+     */
+    private static final int FILES_MAX = ImportFolder.FILES_MAX + 1;
+
+    /** With more labels, only the keys that differ from the format's own are stored. */
+    private static final int LABELS_MAX = 2_000;
+
+    private final ImportChoices choices;
+    private final Optional<GraphView> graph;
+    private final Optional<Schema> current;
+    private final boolean isOpen;
+    private final boolean syncs;
+    private final Map<String, String> by;
+    private final List<Dataset> datasets;
+    private final Dataset before;
+    private final Map<List<Object>, Dataset.Table> after = new LinkedHashMap<>();
+    private final Map<String, ImportRequest.Table> rules = new HashMap<>();
+
+    /**
+     * Why the files cannot be loaded. A proposal still shows them, so that users can choose again.
+     */
+    private final List<Violation> refusals = new ArrayList<>();
+
+    private List<InputFile> inputs = List.of();
+    private Optional<Import.MissingNode> missing;
+
+    /**
+     * @param graph the branch that gets the rows; empty for a new graph
+     */
+    DatasetMapping(ImportChoices choices, Optional<GraphView> graph) {
+        this.choices = choices;
+        this.graph = graph;
+        current = graph.map(GraphView::schema);
+        isOpen = current.filter(Schema::isOpen).isPresent();
+        syncs = choices.sync().orElse(false);
+        by = choices.by().orElse(Map.of());
+        missing = choices.missing();
+        String name = checkedName(choices.dataset().orElse(DEFAULT));
+        List<Dataset> all = graph.map(GraphView::datasets).orElse(List.of());
+        before =
+                all.stream()
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElse(new Dataset(name, List.of()));
+        datasets =
+                Stream.concat(
+                                Stream.of(before),
+                                all.stream().filter(each -> !each.name().equals(name)))
+                        .toList();
+        put(new Dataset.Table(true, Dataset.GRAPH_FILES, List.of(), List.of(), "", ""));
+        before.tables().forEach(this::put);
+    }
+
+    static String checkedName(String name) {
+        if (!name.matches(Import.DATASET_NAME)) {
+            throw Call.invalid(
+                    "A dataset name must have 1 to 64 letters, digits, dots, hyphens or underscores, and begin with a letter or digit, got '%.100s'"
+                            .formatted(name));
+        }
+        return name;
+    }
+
+    private void put(Dataset.Table table) {
+        after.put(List.of(table.isOfNodes(), table.name()), table);
+    }
+
+    private Dataset.Table table(boolean isOfNodes, String name) {
+        return after.getOrDefault(
+                List.of(isOfNodes, name),
+                new Dataset.Table(isOfNodes, name, List.of(), List.of(), "", ""));
+    }
+
+    @Override
+    public void read(Set<String> types, BiConsumer<Row, Boolean> action) {
+        graph.orElseThrow().eachImportTarget(before.name(), types, action);
+    }
+
+    @Override
+    public String remedy(String type) {
+        return isOpen ? OTHER_DATASET : StoredRows.super.remedy(type);
+    }
+
+    /** The table that had a file of this name, or else of the same name with another date. */
+    Optional<Dataset.Table> tableOf(String file) {
+        String type = InputFile.typeName(file);
+        return Stream.<Predicate<String>>of(
+                        file::equals, other -> InputFile.typeName(other).equals(type))
+                .flatMap(matches ->
+                        before.tables().stream()
+                                .filter(table ->
+                                        !table.name().equals(Dataset.GRAPH_FILES)
+                                                && table.files().stream().anyMatch(matches)))
+                .findFirst();
+    }
+
+    /** The separator of an earlier edge list of this name. */
+    Optional<Character> separatorOf(String file) {
+        return Optional.of(table(true, Dataset.GRAPH_FILES))
+                .filter(table ->
+                        !table.options().isEmpty()
+                                && table.files().stream()
+                                        .map(InputFile::typeName)
+                                        .anyMatch(InputFile.typeName(file)::equals))
+                .map(table -> table.options().charAt(0));
+    }
+
+    /** Converts tables, with the options and types of their earlier files. */
+    Proposal propose(List<InputFile> files, Path folder) {
+        if (isOpen ? choices.schema().isPresent() : !by.isEmpty()) {
+            throw Call.invalid(
+                    isOpen
+                            ? "An open graph takes tables without a schema: leave that out"
+                            : "Tables become a typed graph, whose schema has their keys: leave --by out");
+        }
+        Optional<Schema> given = choices.schema().map(text -> Schemas.parse("schema", text));
+        given.ifPresent(this::requireAdditive);
+        Optional<Schema> schema = isOpen ? declared(files) : given.or(() -> current);
+        inputs =
+                files.stream()
+                        .map(file -> remembered(file, schema))
+                        .map(file -> isOpen ? keyed(file) : file)
+                        .toList();
+        var options =
+                new ImportOptions(
+                        choices.repeated()
+                                .map(Enum::name)
+                                .map(ImportOptions.RepeatedKeys::valueOf)
+                                .orElse(ImportOptions.RepeatedKeys.LAST),
+                        missing.map(Enum::name)
+                                .map(ImportOptions.MissingNodes::valueOf)
+                                .orElse(ImportOptions.MissingNodes.CREATE),
+                        syncs,
+                        graph.map(_ -> this));
+        return schema.isPresent()
+                ? Proposal.of(inputs, schema.get(), options, folder)
+                : Proposal.of(inputs, options, folder);
+    }
+
+    /** A schema file from before a schema change would undo that change. */
+    private void requireAdditive(Schema given) {
+        List<Violation> steps =
+                current.stream()
+                        .flatMap(own -> Schemas.evolve(own, given).steps().stream())
+                        .filter(step -> step.category() != SchemaStep.Category.ADDITIVE)
+                        .map(step ->
+                                new Violation(
+                                        "schema",
+                                        "it would " + step,
+                                        "if that is meant, use 'hedgerow schema apply'"))
+                        .toList();
+        if (!steps.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "The graph %s cannot get this schema: correct its file, or delete it to use the graph's own"
+                            .formatted(choices.graph().orElseThrow()),
+                    steps);
+        }
+    }
+
+    /**
+     * The types of an open graph's dataset, and the node types of other datasets that its files can
+     * refer to.
+     */
+    private Optional<Schema> declared(List<InputFile> files) {
+        Set<String> sent = files.stream().map(DatasetMapping::typeOf).collect(Collectors.toSet());
+        var declarations = new TreeMap<String, String>();
+        for (Dataset dataset : datasets) {
+            dataset.tables().stream()
+                    .filter(table ->
+                            !table.declaration().isEmpty()
+                                    && (dataset.name().equals(before.name())
+                                            || (table.isOfNodes() && !sent.contains(table.name()))))
+                    .forEach(table -> declarations.putIfAbsent(table.name(), table.declaration()));
+        }
+        return declarations.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Schemas.parse(
+                                "dataset " + before.name(),
+                                String.join("\n", declarations.values())));
+    }
+
+    private static String typeOf(InputFile file) {
+        return file.choice().type().orElseGet(file::typeName);
+    }
+
+    private static Optional<EntityType> type(Schema schema, String name) {
+        return Optional.<EntityType>empty().or(() -> schema.node(name)).or(() -> schema.edge(name));
+    }
+
+    private InputFile remembered(InputFile file, Optional<Schema> schema) {
+        Optional<Dataset.Table> table = tableOf(file.name());
+        Optional<EntityType> type =
+                table.flatMap(each -> schema.flatMap(all -> type(all, each.name())))
+                        .filter(each ->
+                                file.choice().type().map(each.declaredName()::equals).orElse(true));
+        Optional<TableOptions> options =
+                table.filter(_ -> type.isPresent()).flatMap(TableOptions::of);
+        missing = missing.or(() -> options.flatMap(TableOptions::missing));
+        return options.map(
+                        each -> each.applyTo(file, type.orElseThrow(), choices.nulls().isPresent()))
+                .orElse(file);
+    }
+
+    /** The key that a label has in an open graph, before this dataset has had a table for it. */
+    private Optional<String> knownKey(String label) {
+        return Optional.ofNullable(by.get(label))
+                .or(() ->
+                        Optional.ofNullable(Dataset.simpleKeys(datasets, true).get(label))
+                                .or(() -> uniqueKey(current.orElseThrow(), label))
+                                .filter(_ -> table(true, label).declaration().isEmpty()));
+    }
+
+    private static Optional<String> uniqueKey(Schema of, String label) {
+        List<String> all =
+                of.labelConstraints(true).stream()
+                        .filter(rule ->
+                                rule.kind().isUnique()
+                                        && rule.label().equals(label)
+                                        && rule.properties().size() == 1)
+                        .map(rule -> rule.properties().getFirst())
+                        .toList();
+        return all.size() == 1
+                ? Optional.of(all.getFirst())
+                : all.stream().filter("id"::equals).findFirst();
+    }
+
+    private InputFile keyed(InputFile file) {
+        return knownKey(typeOf(file))
+                .map(key -> file.targets().getOrDefault(key, key))
+                .filter(column -> file.choice().key().isEmpty() && file.columns().contains(column))
+                .map(column -> file.with(file.choice().withKey(List.of(column)), file.dialect()))
+                .orElse(file);
+    }
+
+    /** What a load needs of the result of {@link #propose}. */
+    Converted converted(Proposal proposal) {
+        Schema schema = proposal.schema();
+        requireUsed(
+                proposal.tables().stream()
+                        .map(table -> type(schema, table.type()).orElseThrow().declaredName())
+                        .collect(Collectors.toSet()));
+        proposal.tables().forEach(table -> add(table, proposal));
+        proposal.referenceTypes()
+                .forEach((name, isList) ->
+                        rules.put(
+                                Dataset.nameOf(schema.edge(name).orElseThrow()),
+                                new ImportRequest.Table(
+                                        isList ? Kind.REFERENCE_LIST : Kind.REFERENCE,
+                                        List.of(),
+                                        proposal.positionalTypes().contains(name)
+                                                ? Identity.POSITION
+                                                : Identity.RELIABLE)));
+        if (graph.isPresent()) {
+            // Earlier files have decided the keys and types, and nobody reads the notes of a daily
+            // job.
+            proposal.losses().stream()
+                    .filter(loss ->
+                            choices.repeated().isEmpty()
+                                    || loss.kind() != RowProblem.Kind.REPEATED_KEY)
+                    .map(this::violation)
+                    .forEach(refusals::add);
+        }
+        if (!isOpen) {
+            return converted(schema, proposal.rows(), new Format.Stored());
+        }
+        declare(schema);
+        return converted(current.orElseThrow(), proposal.rows(), new Format.Tables(schema));
+    }
+
+    private Converted converted(Schema schema, Supplier<List<RowSource>> rows, Format format) {
+        return new Converted(
+                schema,
+                current,
+                new ImportRequest.Files(
+                        rows,
+                        format,
+                        rules,
+                        syncs,
+                        before,
+                        new Dataset(before.name(), List.copyOf(after.values()))),
+                refusals);
+    }
+
+    private void add(ProposedTable table, Proposal proposal) {
+        EntityType type = type(proposal.schema(), table.type()).orElseThrow();
+        Dataset.Table old = table(type instanceof NodeType, Dataset.nameOf(type));
+        // A file such as GraphML is split into tables of other names.
+        List<InputFile> files =
+                inputs.stream().filter(file -> table.files().contains(file.name())).toList();
+        List<String> names =
+                (files.isEmpty() ? inputs : files).stream().map(InputFile::name).toList();
+        Optional<TableOptions> options =
+                table.declared() || files.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(TableOptions.of(table, files, missing, TableOptions.of(old)));
+        boolean statesKey = options.filter(TableOptions::statesKey).isPresent();
+        boolean isPositional = proposal.positionalTypes().contains(type.name());
+        requireKey(table, type, isPositional, statesKey);
+        boolean hasAllFiles = ValueMap.setOf(names).containsAll(old.files());
+        boolean isEdge = type instanceof EdgeType;
+        // A key such as a line number can begin again in each file.
+        boolean isMovable =
+                isEdge
+                        && (isPositional
+                                || (!table.declared()
+                                        && table.key().size() == 1
+                                        && (hasAllFiles
+                                                || table.key()
+                                                        .getFirst()
+                                                        .toLowerCase(Locale.ROOT)
+                                                        .endsWith("id"))));
+        boolean hasOnlyEnds =
+                isEdge && table.key().isEmpty() && !statesKey && Proposal.isInferred(type);
+        rules.put(
+                old.name(),
+                new ImportRequest.Table(
+                        isMovable ? Kind.MOVABLE : Kind.ROWS,
+                        table.key(),
+                        isPositional
+                                ? Identity.POSITION
+                                : hasOnlyEnds && !hasAllFiles && !syncs
+                                        ? Identity.ENDS
+                                        : Identity.RELIABLE));
+        put(
+                new Dataset.Table(
+                        !isEdge,
+                        old.name(),
+                        table.key(),
+                        files(old, names),
+                        old.declaration(),
+                        options.map(TableOptions::json).orElse("")));
+    }
+
+    private void requireKey(
+            ProposedTable table, EntityType type, boolean isPositional, boolean isStated) {
+        String label = type.declaredName();
+        List<String> key =
+                isOpen && (by.containsKey(label) || (!isStated && type instanceof NodeType))
+                        ? knownKey(label).map(List::of).orElse(table.key())
+                        : table.key();
+        if (!key.equals(table.key())
+                || !(isPositional
+                        || table.columns().stream()
+                                .map(ProposedTable.Column::property)
+                                .toList()
+                                .containsAll(key))) {
+            refusals.add(
+                    new Violation(
+                            table.name(),
+                            "the graph finds %s by `%s`, which is no key of this table"
+                                    .formatted(label, String.join(", ", key)),
+                            "map a column to it, as in FILE:%s=COLUMN. For another key: %s"
+                                    .formatted(
+                                            key.getFirst(),
+                                            key.equals(table.key())
+                                                    ? remedy(label)
+                                                    : "name it with --key")));
+        }
+    }
+
+    /** The file names of a table after this import. */
+    private List<String> files(Dataset.Table old, List<String> names) {
+        if (syncs && choices.dataset().isEmpty()) {
+            old.files().stream()
+                    .filter(Predicate.not(ValueMap.setOf(names)::contains))
+                    .findFirst()
+                    .ifPresent(absent ->
+                            refusals.add(
+                                    new Violation(
+                                            names.getFirst(),
+                                            "a sync would delete the rows that were imported from "
+                                                    + absent,
+                                            "supply all files of the table, or confirm that these replace them with --dataset "
+                                                    + before.name())));
+        }
+        return syncs
+                ? names
+                : Stream.concat(old.files().stream(), names.stream())
+                        .distinct()
+                        .limit(FILES_MAX)
+                        .toList();
+    }
+
+    /**
+     * Stores the types of an open graph's tables. A file's nulls must not make branches disagree.
+     */
+    private void declare(Schema proposed) {
+        Schema schema =
+                SchemaEdit.of(
+                        proposed,
+                        (type, properties) ->
+                                properties.stream()
+                                        .map(each ->
+                                                type.key().contains(each)
+                                                        ? each
+                                                        : SchemaEdit.nullable(each))
+                                        .toList());
+        var types = new LinkedHashSet<EntityType>(schema.edges());
+        schema.edges().forEach(edge -> types.addAll(List.of(edge.from(), edge.to())));
+        schema.nodes().stream().filter(node -> rules.containsKey(node.name())).forEach(types::add);
+        for (EntityType type : types) {
+            Dataset.Table old = table(type instanceof NodeType, Dataset.nameOf(type));
+            var alone =
+                    new Schema(
+                            1,
+                            schema.nextNumber(),
+                            List.of(),
+                            type instanceof NodeType node ? List.of(node) : List.of(),
+                            type instanceof EdgeType edge ? List.of(edge) : List.of());
+            put(
+                    new Dataset.Table(
+                            old.isOfNodes(),
+                            old.name(),
+                            type.key().stream().map(Property::name).toList(),
+                            old.files(),
+                            Schemas.print(alone),
+                            old.options()));
+        }
+        for (Dataset.Table old : before.tables()) {
+            if (!old.declaration().isEmpty() && type(schema, old.name()).isEmpty()) {
+                // The column refers to something else now, so each row loses these relationships.
+                after.remove(List.of(false, old.name()));
+                rules.put(
+                        old.name(),
+                        new ImportRequest.Table(Kind.REFERENCE_LIST, List.of(), Identity.RELIABLE));
+            }
+        }
+    }
+
+    private Violation violation(RowProblem loss) {
+        String rows = loss.rows() == 1 ? "1 row" : "%,d rows".formatted(loss.rows());
+        String examples = String.join(", ", loss.examples());
+        return switch (loss.kind()) {
+            case REPEATED_KEY ->
+                    new Violation(
+                            loss.table(),
+                            "%s with the %s of another row but other values, such as %s"
+                                    .formatted(rows, loss.column(), examples),
+                            "to keep one row of each key, add --repeated first or --repeated last. To keep all, the table needs another --key. "
+                                    + remedy(loss.type()));
+            case UNCLEAR_NUMBER ->
+                    new Violation(
+                            loss.table(),
+                            "%s has values such as %s, whose separator can mean thousands or decimals"
+                                    .formatted(loss.column(), examples),
+                            "add --decimal-mark point or --decimal-mark comma"
+                                    + (isOpen
+                                            ? ""
+                                            : ". If %s has too few decimals, give it more with 'hedgerow schema apply'"
+                                                    .formatted(loss.type())));
+            case NO_KEY ->
+                    new Violation(
+                            loss.table(),
+                            "%s whose %s does not fit the key's type %s, such as %s"
+                                    .formatted(rows, loss.column(), loss.type(), examples),
+                            "correct these values"
+                                    + (isOpen
+                                            ? ""
+                                            : ", or make the key a String with 'hedgerow schema apply'"));
+            default -> throw new IllegalStateException("Not a loss: " + loss.kind());
+        };
+    }
+
+    private void requireUsed(Set<String> names) {
+        for (String name : by.keySet()) {
+            if (!names.contains(name)) {
+                throw Call.invalid(
+                        "There is a key for %s, which is no label or relationship type of the files: leave it out"
+                                .formatted(name));
+            }
+        }
+    }
+
+    /**
+     * What a load needs of graph files. A new graph gets their rows as they are, also those without
+     * a key.
+     */
+    Converted converted(GraphRows read, List<String> names, Optional<Character> separator) {
+        requireUsed(
+                Stream.concat(read.labels().keySet().stream(), read.types().keySet().stream())
+                        .collect(Collectors.toSet()));
+        Map<String, String> known = Dataset.simpleKeys(datasets, true);
+        var nodeKeys = new HashMap<String, String>();
+        for (String label : read.labels().keySet()) {
+            Optional.ofNullable(by.getOrDefault(label, known.get(label)))
+                    .or(() -> uniqueKey(read.schema(), label))
+                    .or(read::key)
+                    .or(() -> current.flatMap(own -> uniqueKey(own, label)))
+                    .ifPresent(key -> nodeKeys.put(label, key));
+        }
+        if (isOpen && nodeKeys.isEmpty()) {
+            throw Call.invalid(
+                    "The files are %s, whose nodes have no ids that stay the same in the next file, so they cannot be found in the graph: name the property that identifies the nodes of each label, with --by LABEL=PROPERTY, or import into a new graph"
+                            .formatted(read.format()));
+        }
+        Map<String, String> typeKeys = Dataset.simpleKeys(datasets, false);
+        // If a label and a type share a name, the key is that of the label.
+        by.keySet().stream()
+                .filter(name -> !read.labels().containsKey(name))
+                .forEach(type -> typeKeys.put(type, by.getOrDefault(type, "")));
+        typeKeys.keySet().retainAll(read.types().keySet());
+        typeKeys.forEach((type, key) -> storeKey(false, type, key));
+        nodeKeys.forEach((label, key) -> {
+            if (nodeKeys.size() <= LABELS_MAX || !read.key().equals(Optional.of(key))) {
+                storeKey(true, label, key);
+            }
+        });
+        put(
+                new Dataset.Table(
+                        true,
+                        Dataset.GRAPH_FILES,
+                        List.of(),
+                        files(table(true, Dataset.GRAPH_FILES), names),
+                        "",
+                        separator.map(String::valueOf).orElse("")));
+        rules.put(
+                Dataset.GRAPH_FILES,
+                new ImportRequest.Table(Kind.ROWS, List.of(), Identity.RELIABLE));
+        return converted(
+                current.orElse(read.schema()),
+                read.sources(),
+                isOpen ? new Format.GraphFiles(nodeKeys, typeKeys) : new Format.Stored());
+    }
+
+    private void storeKey(boolean isOfNodes, String name, String key) {
+        List<String> old = table(isOfNodes, name).key();
+        if (old.isEmpty()) {
+            put(new Dataset.Table(isOfNodes, name, List.of(key), List.of(), "", ""));
+        } else if (!old.equals(List.of(key))) {
+            throw Call.invalid(
+                    "The key of %s in dataset '%s' must be %s, got %s. %s"
+                            .formatted(
+                                    name,
+                                    before.name(),
+                                    String.join(", ", old),
+                                    key,
+                                    OTHER_DATASET));
+        }
+    }
+
+    /** What an existing graph does not take from graph files. */
+    Stream<String> leftOut(GraphRows read) {
+        Set<List<Object>> known =
+                current.orElse(read.schema()).labelRules().stream()
+                        .map(LabelRule::subject)
+                        .collect(Collectors.toSet());
+        return read.schema().labelRules().stream()
+                .filter(rule -> !known.contains(rule.subject()))
+                .map("An update changes only rows, so the graph does not get the %s."::formatted);
+    }
+
+    boolean isForTypedGraph() {
+        return graph.isPresent() && !isOpen;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.hedgerow.graph;
+
+import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenValues;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A named series of imports into a branch, with the mapping of each of its tables. */
+public record Dataset(String name, List<Table> tables) {
+    /** The name of the table that stands for all graph files of a dataset. */
+    public static final String GRAPH_FILES = "";
+
+    public Dataset {
+        tables = List.copyOf(tables);
+    }
+
+    /**
+     * The mapping of one table.
+     *
+     * @param name see {@link #nameOf}; for the keys of graph files, a label or relationship type
+     * @param key the properties that identify a node, or a relationship among parallel ones
+     * @param files the names of the files from which it was imported, sorted
+     * @param declaration for a table of an open graph, its type in the schema language; else empty
+     * @param options how its files are parsed, in a form that only the importing feature reads
+     */
+    public record Table(
+            boolean isOfNodes,
+            String name,
+            List<String> key,
+            List<String> files,
+            String declaration,
+            String options) {
+        public Table {
+            key = List.copyOf(key);
+            files = files.stream().distinct().sorted().toList();
+        }
+
+        public Table withFiles(List<String> others) {
+            return new Table(isOfNodes, name, key, others, declaration, options);
+        }
+    }
+
+    /** The name of a type's table: {@code Person}, or {@code Person:LIVES_IN:Town}. */
+    public static String nameOf(EntityType type) {
+        return type instanceof EdgeType edge ? edge.qualifiedName() : type.name();
+    }
+
+    /** A value of an open graph as a table spells it, so that the key "7" finds the integer 7. */
+    public static String text(Object value) {
+        return value instanceof Number || value instanceof Blob || value instanceof List
+                ? OpenValues.canonical(value)
+                : value.toString();
+    }
+
+    /**
+     * The keys of one property, by label or relationship type. The first dataset that has one wins.
+     */
+    public static Map<String, String> simpleKeys(List<Dataset> datasets, boolean ofNodes) {
+        var keys = new HashMap<String, String>();
+        for (Dataset dataset : datasets) {
+            for (Table table : dataset.tables()) {
+                if (table.isOfNodes() == ofNodes && table.key().size() == 1) {
+                    boolean isQualified = !ofNodes && !table.declaration().isEmpty();
+                    keys.putIfAbsent(
+                            isQualified ? table.name().split(":", -1)[1] : table.name(),
+                            table.key().getFirst());
+                }
+            }
+        }
+        return keys;
+    }
+}

@@ -1,0 +1,410 @@
+package dev.hedgerow.graph.dataset;
+
+import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.load.LoadedType;
+import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.migration.RowConverter;
+import dev.hedgerow.graph.migration.SchemaHistory;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Tuple;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one dataset last read from its files, by the stored key of each row. Not thread-safe.
+ *
+ * <p>A large import that creates a graph would write everything twice. So its commit, which is
+ * protected like a tag, is the <i>initial</i> baseline, and hidden rows store only later
+ * differences. A hidden row without values is a tombstone for an initial row.
+ *
+ * <p>A hidden row names the schema version of its values, which are converted on read, like those
+ * of a merge base.
+ */
+public final class Baseline {
+    // The properties of SystemTypes.BASELINE beside its key.
+    private static final int VALUES = 4;
+    private static final int VERSION = 5;
+    private static final int OWNED = 6;
+    private static final int TABLE = 7;
+
+    private static final TypeRowCodec CODEC = new TypeRowCodec(Schema.BASELINE);
+    private static final int MOVED_ROW_BYTES = 400;
+
+    private final Datasets datasets;
+    private final RowMapper rows;
+    private final String name;
+    private final boolean exists;
+    private final boolean isInitial;
+    private final Map<List<Integer>, UnaryOperator<byte[]>> converters = new HashMap<>();
+
+    /** What {@link #move} has changed, which later reads must see. */
+    private final TreeMap<byte[], Imported> moved = new TreeMap<>(Arrays::compareUnsigned);
+
+    /**
+     * An imported node or relationship.
+     *
+     * @param key see {@link LoadedRow#key(Ref)}
+     * @param values a stored row of the current schema; empty in a tombstone
+     * @param table in an open graph, the table that has the row; empty in a typed one
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Imported(byte[] key, byte[] values, boolean isOwned, String table) {
+        public Imported with(byte[] otherKey, byte[] otherValues) {
+            return new Imported(otherKey, otherValues, isOwned, table);
+        }
+
+        /** The values of its hidden row. */
+        public Map<Integer, Object> stored(RowMapper rows) {
+            return Map.of(
+                    VALUES,
+                    new Blob(values),
+                    VERSION,
+                    (long) rows.schema().version(),
+                    OWNED,
+                    isOwned,
+                    TABLE,
+                    table);
+        }
+    }
+
+    /** Receives a key with its imported row and its stored row, of which at least one exists. */
+    interface Pairs {
+        void accept(byte[] key, @Nullable Imported imported, byte @Nullable [] stored);
+    }
+
+    Baseline(Datasets datasets, String name, boolean exists, boolean isInitial) {
+        this.datasets = datasets;
+        this.rows = datasets.rows;
+        this.name = name;
+        this.exists = exists;
+        this.isInitial = isInitial;
+    }
+
+    boolean exists() {
+        return exists;
+    }
+
+    boolean isInitial() {
+        return isInitial;
+    }
+
+    /** The hidden row for the row with a sort key. */
+    public Ref.NodeRef hidden(byte[] key) {
+        return new Ref.NodeRef(
+                Schema.BASELINE.number(), Tuple.of(name, Tuple.decode(key).number(1), key));
+    }
+
+    /** The node or relationship that a hidden row describes. */
+    public static Ref subject(Ref hidden) {
+        return LoadedRow.ref(hidden.tuple().bytes(2));
+    }
+
+    /** Edits the values in a hidden row, whatever their schema version. Empty if they stay. */
+    public static Optional<byte[]> edited(byte[] hidden, Function<byte[], Optional<byte[]>> edit) {
+        var row =
+                new HashMap<>(
+                        hidden.length == 0 ? Map.<Integer, Object>of() : CODEC.decode(hidden));
+        return Optional.ofNullable((Blob) row.get(VALUES))
+                .map(Blob::bytes)
+                .flatMap(edit)
+                .map(values -> {
+                    row.put(VALUES, new Blob(values));
+                    return CODEC.encode(row);
+                });
+    }
+
+    /** The imported row; null if the files did not have it. */
+    public @Nullable Imported get(Ref ref) {
+        byte[] key = LoadedRow.key(ref);
+        if (!exists || moved.containsKey(key)) {
+            return present(moved.get(key));
+        }
+        return resolve(
+                ref,
+                datasets.state
+                        .get(space -> space.row(hidden(key)))
+                        .map(row -> CODEC.decode(row.value()))
+                        .orElse(null));
+    }
+
+    /** Whether the files had a row, or may have had it because the initial baseline is gone. */
+    public boolean mayHave(Ref ref) {
+        try {
+            return get(ref) != null;
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    /** The imported row that the values of a hidden row, or its absence, stand for. */
+    @Nullable Imported resolve(Ref ref, @Nullable Map<Integer, Object> hidden) {
+        byte[] key = LoadedRow.key(ref);
+        if (hidden != null || !isInitial) {
+            return hidden == null ? null : present(decoded(key, ref.type(), hidden));
+        }
+        return datasets.initial(name)
+                .layers()
+                .get(space -> space.row(ref))
+                .map(row ->
+                        new Imported(
+                                key, initialConverter(ref.type()).apply(row.value()), true, ""))
+                .orElse(null);
+    }
+
+    private static @Nullable Imported present(@Nullable Imported row) {
+        return row == null || row.values().length == 0 ? null : row;
+    }
+
+    private Imported decoded(byte[] key, int type, Map<Integer, Object> hidden) {
+        return new Imported(
+                key,
+                hidden.get(VALUES) instanceof Blob(byte[] values)
+                                && hidden.get(VERSION) instanceof Long version
+                        ? converter(version.intValue(), type).apply(values)
+                        : BranchOverlay.TOMBSTONE,
+                Objects.equals(hidden.get(OWNED), true),
+                hidden.get(TABLE) instanceof String table ? table : "");
+    }
+
+    private UnaryOperator<byte[]> initialConverter(int type) {
+        return converter(datasets.initial(name).branch().schemaVersion(), type);
+    }
+
+    private UnaryOperator<byte[]> converter(int version, int number) {
+        if (version == rows.schema().version() || rows.schema().isOpen()) {
+            return UnaryOperator.identity();
+        }
+        return converters.computeIfAbsent(
+                List.of(version, number),
+                _ -> {
+                    RowMapper old = datasets.context.rows(version);
+                    EntityType from = old.schema().find(number).orElse(null);
+                    EntityType to = rows.schema().find(number).orElseThrow();
+                    SchemaHistory history = datasets.context.history();
+                    if (from == null || history.isReadableAs(old.schema(), to)) {
+                        return UnaryOperator.identity();
+                    }
+                    var converter = new RowConverter(history, version, from, to);
+                    return row -> {
+                        Map<Integer, Object> values = converter.convert(old.of(from).decode(row));
+                        values.values().removeIf(RowConverter.Failed.class::isInstance);
+                        return rows.of(to).encode(values);
+                    };
+                });
+    }
+
+    /** The imported rows of a type, in key order. */
+    public Iterator<Imported> scan(EntityType type) {
+        if (!exists || (rows.schema().isOpen() && !OpenRow.isOpen(type))) {
+            return Collections.emptyIterator();
+        }
+        Iterator<Imported> initial =
+                isInitial
+                        ? scan(
+                                datasets.initial(name).layers(),
+                                type,
+                                initialConverter(type.number()))
+                        : Collections.emptyIterator();
+        Iterator<Imported> stored =
+                StreamSupport.stream(
+                                datasets.scan(Schema.BASELINE, Tuple.of(name, type.number()))
+                                        .spliterator(),
+                                false)
+                        .map(row ->
+                                decoded(
+                                        GraphKeys.node(row.key()).key().bytes(2),
+                                        type.number(),
+                                        CODEC.decode(row.value())))
+                        .iterator();
+        List<Imported> pending =
+                moved.values().stream()
+                        .filter(row -> PeekingCursor.begins(row.key(), LoadedType.sortPrefix(type)))
+                        .toList();
+        return new Overlay(new Overlay(initial, stored), pending.iterator());
+    }
+
+    private static Iterator<Imported> scan(
+            BranchOverlay state, EntityType type, UnaryOperator<byte[]> converter) {
+        var prefix = Key.wrap(LoadedType.sortPrefix(type));
+        return StreamSupport.stream(state.scan(space -> space.rows(type)).spliterator(), false)
+                .map(row ->
+                        new Imported(
+                                prefix.with(row.key(), GraphKeys.BRANCH_DEPTH + 2).bytes(),
+                                converter.apply(row.value()),
+                                true,
+                                ""))
+                .iterator();
+    }
+
+    /** The full outer join of a type's imported rows with those of the branch, in key order. */
+    void join(EntityType type, Pairs pairs) {
+        Iterator<Imported> all = scan(type);
+        Iterator<Imported> branch = scan(datasets.state, type, UnaryOperator.identity());
+        Imported imported = next(all);
+        Imported stored = next(branch);
+        while (imported != null || stored != null) {
+            ResourceAccount.current().checkpoint();
+            int order = compare(imported, stored);
+            pairs.accept(
+                    Objects.requireNonNull(order <= 0 ? imported : stored).key(),
+                    order <= 0 ? imported : null,
+                    stored != null && order >= 0 ? stored.values() : null);
+            imported = order <= 0 ? next(all) : imported;
+            stored = order >= 0 ? next(branch) : stored;
+        }
+    }
+
+    static @Nullable Imported next(Iterator<Imported> rows) {
+        return rows.hasNext() ? rows.next() : null;
+    }
+
+    private static int compare(@Nullable Imported one, @Nullable Imported other) {
+        return one == null
+                ? 1
+                : other == null ? -1 : Arrays.compareUnsigned(one.key(), other.key());
+    }
+
+    void put(Imported row, PlannedRows out) {
+        out.put(hidden(row.key()), CODEC.encode(row.stored(rows)));
+    }
+
+    void remove(Ref ref, PlannedRows out) {
+        Ref hidden = hidden(LoadedRow.key(ref));
+        if (resolve(ref, null) != null) {
+            out.put(hidden, CODEC.encode(Map.of()));
+        } else if (datasets.state.has(hidden)) {
+            out.delete(hidden);
+        } else {
+            out.cancel(hidden);
+        }
+    }
+
+    /** Follows an open graph's entity to another id, or a relationship to other ends. */
+    void move(Ref from, Ref to, PlannedRows out) {
+        Imported old = get(from);
+        if (old != null) {
+            ResourceAccount.current().reserve((long) MOVED_ROW_BYTES + old.values().length);
+            var values = new HashMap<>(rows.values(from, old.values()));
+            values.put(OpenRow.ID, Objects.requireNonNull(to.tuple().elements().getLast()));
+            values.remove(OpenRow.IDENTITY);
+            Imported next = old.with(LoadedRow.key(to), rows.encode(to, values));
+            moved.put(old.key(), old.with(old.key(), BranchOverlay.TOMBSTONE));
+            moved.put(next.key(), next);
+            remove(from, out);
+            put(next, out);
+        }
+    }
+
+    /**
+     * Merges a hidden row that two branches have changed, without a conflict. Where they disagree,
+     * it takes their value if the merged visible row has it, and else ours.
+     *
+     * @param visible the result of the merge for the node or relationship
+     */
+    public @Nullable Map<Integer, Object> merge(
+            Ref subject,
+            @Nullable Map<Integer, Object> base,
+            @Nullable Map<Integer, Object> ours,
+            @Nullable Map<Integer, Object> theirs,
+            @Nullable Map<Integer, Object> visible) {
+        Imported old = resolve(subject, base);
+        Imported our = resolve(subject, ours);
+        Imported their = resolve(subject, theirs);
+        if (our == null || their == null) {
+            return (our == null) == (visible == null) ? ours : theirs;
+        }
+        TypeRowCodec type = rows.of(subject);
+        Map<?, Object> oldParts = parts(subject, old);
+        Map<?, Object> theirParts = parts(subject, their);
+        Map<?, Object> result = RowParts.of(type, visible);
+        var merged = new LinkedHashMap<Object, Object>(parts(subject, our));
+        for (Object part : RowParts.differing(oldParts, theirParts)) {
+            Object value = theirParts.get(part);
+            merged.compute(
+                    part,
+                    (_, own) ->
+                            Objects.equals(own, oldParts.get(part))
+                                            || Objects.equals(value, result.get(part))
+                                    ? value
+                                    : own);
+        }
+        boolean isOwned =
+                old != null && old.isOwned() == our.isOwned() ? their.isOwned() : our.isOwned();
+        return new Imported(
+                        our.key(),
+                        type.encode(RowParts.row(type, merged, type.decode(our.values()))),
+                        isOwned,
+                        our.table())
+                .stored(rows);
+    }
+
+    Map<?, Object> parts(Ref subject, @Nullable Imported row) {
+        return RowParts.of(
+                rows.of(subject), row == null ? null : rows.values(subject, row.values()));
+    }
+
+    /** Merges two sorted layers. The upper one wins, and its tombstones hide rows. */
+    private static final class Overlay implements Iterator<Imported> {
+        private final Iterator<Imported> lower;
+        private final Iterator<Imported> upper;
+        private @Nullable Imported below;
+        private @Nullable Imported above;
+        private @Nullable Imported found;
+
+        Overlay(Iterator<Imported> lower, Iterator<Imported> upper) {
+            this.lower = lower;
+            this.upper = upper;
+            below = Baseline.next(lower);
+            above = Baseline.next(upper);
+        }
+
+        @Override
+        public boolean hasNext() {
+            while (found == null && (below != null || above != null)) {
+                int order = compare(below, above);
+                found = present(order < 0 ? below : above);
+                below = order <= 0 ? Baseline.next(lower) : below;
+                above = order >= 0 ? Baseline.next(upper) : above;
+            }
+            return found != null;
+        }
+
+        @Override
+        public Imported next() {
+            Imported row = hasNext() ? found : null;
+            if (row == null) {
+                throw new NoSuchElementException();
+            }
+            found = null;
+            return row;
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.hedgerow.graph.dataset;
+
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a reviewer how a merge changes what later imports do.
+ *
+ * <p>An ordinary import changes a row and its baseline alike, and the review shows the row. Any
+ * other change of a hidden row could make a later import delete a row, undo a correction or skip an
+ * update.
+ */
+public final class DatasetChanges implements AutoCloseable {
+    private static final int TABLES_LISTED = 50;
+    private static final int FILES_LISTED = 5;
+
+    private final Datasets before;
+    private final Datasets after;
+    private final RowMapper rows;
+    private final TreeSet<String> mappings = new TreeSet<>();
+    private final Map<String, Map<Kind, Found>> found = new TreeMap<>();
+    private long tables;
+
+    private enum Kind {
+        OWNED("takes ownership of %s. A later sync deletes those that its files lack"),
+        FORGOTTEN(
+                "stops tracking or owning %s. A later sync keeps them, and an import can bring deleted ones back"),
+        RECORDED(
+                "records imported values that this merge does not write, for %s. A later import can overwrite the values that equal them, and keeps the others as manual edits");
+
+        private final String sentence;
+
+        Kind(String sentence) {
+            this.sentence = sentence;
+        }
+    }
+
+    private record Found(long rows, String example) {
+        Found plus(Found other) {
+            return new Found(
+                    rows + other.rows,
+                    example.compareTo(other.example) <= 0 ? example : other.example);
+        }
+    }
+
+    /** The versions of a node or relationship in a merge; null for no row. */
+    public record Visible(
+            @Nullable Map<Integer, Object> base,
+            @Nullable Map<Integer, Object> ours,
+            @Nullable Map<Integer, Object> theirs) {}
+
+    /**
+     * @param rows has the schema after the merge
+     */
+    public DatasetChanges(
+            GraphContext context, BranchOverlay ours, BranchOverlay theirs, RowMapper rows) {
+        before = new Datasets(context, ours, rows);
+        after = new Datasets(context, theirs, rows);
+        this.rows = rows;
+    }
+
+    /** Adds a hidden row that the merge writes, and returns whether a reviewer must know of it. */
+    public boolean add(Ref.NodeRef hidden, Change change, Function<Ref, Visible> versions) {
+        String dataset = hidden.key().string(0);
+        if (hidden.type() == Schema.DATASET.number()) {
+            tables++;
+            mappings.add("Dataset '%s' %s.".formatted(dataset, describe(hidden, change)));
+            if (mappings.size() > TABLES_LISTED) {
+                mappings.pollLast();
+            }
+            return true;
+        }
+        Ref ref = Baseline.subject(hidden);
+        if (rows.schema().find(ref.type()).isEmpty()) {
+            return false;
+        }
+        Baseline.Imported old =
+                before.baseline(dataset).resolve(ref, change.oldValues().orElse(null));
+        Baseline.Imported now =
+                after.baseline(dataset).resolve(ref, change.newValues().orElse(null));
+        Visible row = versions.apply(ref);
+        Optional<Kind> kind = kind(ref, before.baseline(dataset), old, now, row);
+        kind.ifPresent(each -> {
+            byte[] values = Objects.requireNonNull(now == null ? old : now).values();
+            String caption =
+                    rows.of(ref).isOpen()
+                            ? OpenRow.of(
+                                            Objects.requireNonNullElseGet(
+                                                    row.ours(), () -> rows.values(ref, values)))
+                                    .caption()
+                            : rows.key(ref).toString();
+            found.computeIfAbsent(dataset, _ -> new TreeMap<>())
+                    .merge(each, new Found(1, caption), Found::plus);
+        });
+        return kind.isPresent();
+    }
+
+    private Optional<Kind> kind(
+            Ref ref,
+            Baseline baseline,
+            Baseline.@Nullable Imported old,
+            Baseline.@Nullable Imported now,
+            Visible row) {
+        if (now == null) {
+            boolean isDeleted = row.base() != null && row.ours() != null && row.theirs() == null;
+            return old == null || isDeleted ? Optional.empty() : Optional.of(Kind.FORGOTTEN);
+        }
+        boolean isInserted = row.base() == null && row.ours() == null && row.theirs() != null;
+        boolean wasOwned = old != null && old.isOwned();
+        boolean hasOtherTable = old != null && !old.table().equals(now.table());
+        if (now.isOwned() && (hasOtherTable || (!wasOwned && row.ours() != null))) {
+            return Optional.of(Kind.OWNED);
+        }
+        if (!now.isOwned() && (wasOwned || isInserted)) {
+            return Optional.of(Kind.FORGOTTEN);
+        }
+        TypeRowCodec type = rows.of(ref);
+        Map<?, Object> recorded = baseline.parts(ref, now);
+        Map<?, Object> theirs = RowParts.of(type, row.theirs());
+        Set<Object> written = RowParts.differing(RowParts.of(type, row.base()), theirs);
+        written.retainAll(RowParts.differing(RowParts.of(type, row.ours()), theirs));
+        written.removeAll(RowParts.differing(recorded, theirs));
+        boolean isShown =
+                (isInserted || (old != null && wasOwned == now.isOwned()))
+                        && written.containsAll(
+                                RowParts.differing(baseline.parts(ref, old), recorded));
+        return isShown ? Optional.empty() : Optional.of(Kind.RECORDED);
+    }
+
+    private String describe(Ref.NodeRef hidden, Change change) {
+        Optional<Dataset.Table> old = change.oldValues().flatMap(row -> before.table(hidden, row));
+        Dataset.Table now =
+                change.newValues().flatMap(row -> after.table(hidden, row)).orElse(null);
+        boolean isHeader = hidden.key().string(2).equals(Dataset.GRAPH_FILES);
+        String table = isHeader ? "graph files" : hidden.key().string(2);
+        if (now == null) {
+            return isHeader
+                    ? "is deleted. Its next import is a first import, and its sync deletes nothing"
+                    : "forgets the mapping of " + table;
+        }
+        boolean isInitial = change.newValues().orElseThrow().containsKey(Datasets.INITIAL);
+        var steps = new ArrayList<String>();
+        if (isInitial != change.oldValues().orElse(Map.of()).containsKey(Datasets.INITIAL)) {
+            steps.add(
+                    isInitial
+                            ? "takes ownership of all rows of the graph's first import, so a later sync deletes those that its files lack"
+                            : "stops tracking the rows of the graph's first import, so a later sync keeps them");
+        } else if (isHeader && old.isEmpty()) {
+            steps.add(
+                    "is new, and its later syncs delete the rows that it has created and its files lack");
+        }
+        if (!now.key().equals(old.map(Dataset.Table::key).orElse(List.of()))) {
+            steps.add("finds %s by %s".formatted(table, now.key()));
+        }
+        if (!now.files().equals(old.map(Dataset.Table::files).orElse(List.of()))) {
+            steps.add(
+                    "expects %s in %s%s, so a sync of these files deletes its other rows there"
+                            .formatted(
+                                    table,
+                                    now.files().stream().limit(FILES_LISTED).toList(),
+                                    now.files().size() > FILES_LISTED
+                                            ? " and %d more"
+                                                    .formatted(now.files().size() - FILES_LISTED)
+                                            : ""));
+        }
+        if (old.filter(
+                        each ->
+                                !each.declaration().equals(now.declaration())
+                                        || !each.options().equals(now.options()))
+                .isPresent()) {
+            steps.add(
+                    "reads %s with other columns, types or parsing options, so later imports can write other values and a sync can delete other rows"
+                            .formatted(table));
+        }
+        return steps.isEmpty() ? "maps " + table : String.join("; it ", steps);
+    }
+
+    /** One sentence for each change, in a fixed order. */
+    public List<String> sentences() {
+        var sentences = new ArrayList<String>();
+        found.forEach((dataset, kinds) ->
+                kinds.forEach((kind, each) ->
+                        sentences.add(
+                                "Dataset '%s' %s."
+                                        .formatted(
+                                                dataset,
+                                                kind.sentence.formatted(
+                                                        each.rows() == 1
+                                                                ? "the row " + each.example()
+                                                                : "%,d rows, such as %s"
+                                                                        .formatted(
+                                                                                each.rows(),
+                                                                                each
+                                                                                        .example()))))));
+        sentences.addAll(mappings);
+        if (tables > TABLES_LISTED) {
+            sentences.add(
+                    "%,d more mappings change, which can make a later sync delete rows: compare 'hedgerow dataset list' of both branches."
+                            .formatted(tables - mappings.size()));
+        }
+        return sentences;
+    }
+
+    @Override
+    public void close() {
+        try (before) {
+            after.close();
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package dev.hedgerow.graph.dataset;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.storage.Violations;
+import java.util.Iterator;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of an import's files, under the keys by which the graph stores them. */
+sealed interface FileRows extends AutoCloseable permits StoredFileRows, OpenFileRows {
+    /** Validates a row or batch, and keeps it in temporary files. */
+    void add(RowSource.Part part);
+
+    /** The problems of the rows so far. */
+    Violations violations();
+
+    /** All rows, ordered by {@link LoadedRow#key(Ref)}. They can be read once. */
+    Iterator<KeyedBytes> sorted();
+
+    /** Decodes a record of {@link #sorted}, for the row that has its key. */
+    FileRow row(KeyedBytes record, MergedRow target);
+
+    /** Whether the values of a relationship identify it, because it has no key. */
+    boolean isKeyless(MergedRow relationship);
+
+    @Override
+    void close();
+
+    /** The values that a file has for one node or relationship. */
+    interface FileRow {
+        /** See {@link SourceLocations}. */
+        byte[] location();
+
+        /** See {@link Baseline.Imported#table}. */
+        String table();
+
+        /** Whether it surely leaves a stored row as it is. This is cheaper than {@link #onto}. */
+        boolean isStoredAs(byte[] row);
+
+        /** A row with these values. Properties without a column stay. */
+        Map<Integer, Object> onto(@Nullable Map<Integer, Object> row);
+    }
+}

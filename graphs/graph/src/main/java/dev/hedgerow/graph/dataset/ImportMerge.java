@@ -1,0 +1,731 @@
+package dev.hedgerow.graph.dataset;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.ImportRequest;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.JoinedRows;
+import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.load.LoadedType;
+import dev.hedgerow.graph.load.LoadedTypes;
+import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.load.SortedRecords;
+import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.merge.ImportConflicts;
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.MemoryReservation;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.RowCheck;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Tuple;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The three-way merge of an import: one pass over the files, the baseline and the branch, in key
+ * order. All nodes are decided before the first relationship, whose fate depends on its ends.
+ *
+ * <p>The baseline always advances to the files, whichever side wins. So a decision holds until the
+ * files change that value again.
+ */
+final class ImportMerge implements AutoCloseable {
+    private static final int KEY_BYTES = 150;
+    private static final int PROGRESS_ROWS = 10_000;
+    private static final byte[] NEW = {};
+    private static final byte[] STORED = {1};
+
+    private final ImportRequest request;
+    private final BranchOverlay branch;
+    private final RowMapper rows;
+    private final Baseline baseline;
+    private final List<Baseline> others;
+    private final FileRows files;
+    private final PlannedRows out;
+    private final SourceLocations locations;
+    private final ImportConflicts conflicts;
+    private final String incarnation;
+    private final boolean hasReferences;
+    private final Map<Integer, LoadedType> types = new LinkedHashMap<>();
+    private final Map<Integer, String> typedTables = new HashMap<>();
+    private final MemoryReservation memory = new MemoryReservation();
+    private final Counts.Tally counts = new Counts.Tally();
+    private final MovedRelationships moved;
+
+    /** The keys of the files' nodes, whose reference columns replace their relationships. */
+    private final SortedRecords sources;
+
+    /** The relationships of the nodes that the import deletes. */
+    private final ExternalSorter orphans;
+
+    /** The nodes that the files and the graph disagree about. */
+    private final Map<Ref, Fate> fates = new HashMap<>();
+
+    private long keptEdits;
+    private long overwrittenEdits;
+
+    private enum Fate {
+        /** A user has deleted it. */
+        DELETED,
+        /** A user has deleted it, and it returns for a relationship. */
+        NEEDED,
+        /** A user has deleted it, and it returns with its relationships. */
+        RESTORED,
+        /** The files have removed it, and it stays with its relationships. */
+        KEPT
+    }
+
+    ImportMerge(
+            ImportRequest request,
+            Datasets datasets,
+            FileRows files,
+            ImportConflicts conflicts,
+            SourceLocations locations,
+            PlannedRows out) {
+        this.request = request;
+        this.files = files;
+        this.conflicts = conflicts;
+        this.locations = locations;
+        this.out = out;
+        branch = datasets.state;
+        rows = datasets.rows;
+        String name = request.files().after().name();
+        baseline = datasets.baseline(name);
+        others =
+                datasets.list().stream()
+                        .map(Dataset::name)
+                        .filter(each -> !each.equals(name))
+                        .map(datasets::baseline)
+                        .toList();
+        incarnation = OpenRow.newIncarnation(new Ids(datasets.context.environment()));
+        hasReferences =
+                request.files().tables().values().stream()
+                        .anyMatch(table -> table.kind().isReference());
+        for (LoadedType type : LoadedTypes.of(branch, rows).all()) {
+            if (!Schema.isSystem(type.type().name())) {
+                types.put(type.type().number(), type);
+                typedTables.put(type.type().number(), Dataset.nameOf(type.type()));
+            }
+        }
+        LoadRequest.Limits limits = datasets.context.loads();
+        moved = new MovedRelationships(limits);
+        orphans = new ExternalSorter(limits.folder(), limits.partBytes());
+        sources = new SortedRecords(limits.folder());
+    }
+
+    /**
+     * @param progress receives the number of compared rows, and can throw
+     */
+    void run(LongConsumer progress) {
+        var sorted = new PeekingCursor(files.sorted());
+        var compared = new AtomicLong();
+        Consumer<MergedRow> report =
+                _ -> {
+                    if (compared.incrementAndGet() % PROGRESS_ROWS == 0) {
+                        progress.accept(compared.get());
+                    }
+                };
+        var deleted = new PeekingCursor(Collections.emptyIterator());
+        for (LoadedType type : types.values()) {
+            if (type.type() instanceof NodeType) {
+                join(type, sorted, deleted, report.andThen(this::mergeNode));
+            }
+        }
+        deleted = new PeekingCursor(orphans.sorted());
+        for (LoadedType type : types.values()) {
+            if (type.type() instanceof EdgeType edge) {
+                var pass = new RelationshipPass(edge);
+                join(type, sorted, deleted, report.andThen(pass::merge));
+                pass.endSource();
+            }
+        }
+        moved.eachOrigin(ref -> removeRelationship(read(ref), true));
+    }
+
+    Counts counts() {
+        return counts.counts();
+    }
+
+    long keptEdits() {
+        return keptEdits;
+    }
+
+    long overwrittenEdits() {
+        return overwrittenEdits;
+    }
+
+    private void join(
+            LoadedType type,
+            PeekingCursor sorted,
+            PeekingCursor deleted,
+            Consumer<MergedRow> merge) {
+        byte[] prefix = type.sortPrefix();
+        Iterator<Baseline.Imported> all = baseline.scan(type.type());
+        Baseline.Imported imported = Baseline.next(all);
+        while (true) {
+            byte[] key =
+                    first(
+                            first(imported == null ? null : imported.key(), sorted.peek(prefix)),
+                            deleted.peek(prefix));
+            if (key == null) {
+                return;
+            }
+            boolean isKnown = imported != null && Arrays.equals(imported.key(), key);
+            var row =
+                    new MergedRow(
+                            type,
+                            key,
+                            isKnown ? imported : null,
+                            type.lookup().get(key, prefix.length, key.length));
+            imported = isKnown ? Baseline.next(all) : imported;
+            for (; sorted.has(key); sorted.next()) {
+                addFileRow(row, files.row(Objects.requireNonNull(sorted.peek()), row));
+            }
+            if (!deleted.has(key)) {
+                merge.accept(row);
+                continue;
+            }
+            deleted.skip();
+            if (row.isInFiles()) {
+                refuse(row, "has an end that the sync deletes", "add that node to the files");
+            }
+            forget(row, null);
+        }
+    }
+
+    private static byte @Nullable [] first(byte @Nullable [] key, @Nullable KeyedBytes other) {
+        return other != null && (key == null || Arrays.compareUnsigned(other.key(), key) < 0)
+                ? other.key()
+                : key;
+    }
+
+    private void addFileRow(MergedRow row, FileRows.FileRow file) {
+        if (row.isInFiles()
+                && row.files.stream().anyMatch(each -> each.table().equals(file.table()))) {
+            refuse(
+                    row,
+                    "is also the row in " + locations.decode(file.location()),
+                    "keep one of the rows, or correct its key in the graph");
+        } else {
+            row.files.add(file);
+        }
+    }
+
+    private MergedRow read(Ref ref) {
+        return new MergedRow(
+                Objects.requireNonNull(types.get(ref.type())),
+                LoadedRow.key(ref),
+                baseline.get(ref),
+                branch.get(space -> space.row(ref)));
+    }
+
+    private String tableName(MergedRow row) {
+        return row.type.rows().isOpen()
+                ? row.table()
+                : Objects.requireNonNull(typedTables.get(row.type.type().number()));
+    }
+
+    /** Null if the files lack the table. */
+    private ImportRequest.@Nullable Table table(MergedRow row) {
+        return request.files().tables().get(tableName(row));
+    }
+
+    private void remember(Ref node, Fate fate) {
+        memory.accept(KEY_BYTES + Sizes.of(node.tuple()));
+        fates.put(node, fate);
+    }
+
+    private void mergeNode(MergedRow row) {
+        ImportRequest.Table table = table(row);
+        if (!row.isInFiles()) {
+            if (table != null && request.files().syncs()) {
+                removeNode(row, table);
+            } else if (!row.isInGraph()) {
+                remember(row.ref(), Fate.DELETED);
+            }
+            return;
+        }
+        if (hasReferences) {
+            sources.add(
+                    row.type.type(),
+                    Arrays.copyOfRange(row.key, row.type.sortPrefix().length, row.key.length),
+                    row.isInGraph() ? STORED : NEW);
+        }
+        if (!isSettled(row)) {
+            Map<Integer, Object> theirs = theirs(row);
+            Map<Integer, Object> result = merged(row, theirs);
+            advance(row, theirs, result);
+            if (!row.isInGraph() && row.imported != null) {
+                remember(row.ref(), result == null ? Fate.DELETED : Fate.RESTORED);
+            }
+        }
+    }
+
+    private boolean isSettled(MergedRow row) {
+        return row.isUnchanged() && (row.isOwned() || !request.overwrites());
+    }
+
+    private Map<Integer, Object> theirs(MergedRow row) {
+        Map<Integer, Object> theirs = row.onto(row.base());
+        // A default is no manual edit.
+        return row.imported == null && !row.isInGraph() ? completed(row, theirs) : theirs;
+    }
+
+    /** Adds the defaults of the properties that have no column. */
+    private static Map<Integer, Object> completed(MergedRow row, Map<Integer, Object> values) {
+        if (row.type.rows().isOpen()) {
+            return values;
+        }
+        var all = new HashMap<>(values);
+        row.type
+                .type()
+                .properties()
+                .forEach(each ->
+                        each.defaultValue()
+                                .ifPresent(value -> all.putIfAbsent(each.number(), value)));
+        return all.size() == values.size() ? values : row.onto(all);
+    }
+
+    private @Nullable Map<Integer, Object> merged(MergedRow row, Map<Integer, Object> theirs) {
+        if (theirs.equals(row.base())) {
+            return !request.overwrites()
+                    ? row.ours()
+                    : row.isInGraph() ? row.onto(row.ours()) : theirs;
+        }
+        Map<Integer, Object> base = row.widened(row.base(), theirs);
+        boolean isReplaced = base != null && !theirs.equals(base) && !checkSameEntity(row);
+        if (request.overwrites()) {
+            return isReplaced || !row.isInGraph() ? theirs : row.onto(row.ours());
+        }
+        return conflicts.merge(row.ref(), base, row.widened(row.ours(), theirs), theirs);
+    }
+
+    /** Whether a changed row of the files is the known entity. Otherwise, it may be rejected. */
+    private boolean checkSameEntity(MergedRow row) {
+        ImportRequest.Table table = table(row);
+        ImportRequest.Identity identity =
+                table == null ? ImportRequest.Identity.RELIABLE : table.identity();
+        if (identity == ImportRequest.Identity.POSITION
+                && !(request.files().syncs() && request.overwrites())) {
+            refuse(
+                    row,
+                    "has no key but its row number, and an earlier file of the same name had another row there",
+                    "to add the rows, give the file a new name. To replace them, use --sync --overwrite. To keep manual edits, import the table anew with --key");
+        } else if (identity == ImportRequest.Identity.ENDS) {
+            refuse(
+                    row,
+                    "would overwrite the relationship of another file, because only its ends identify it",
+                    "if it is the same relationship, name its ends with --key, or use --sync. Otherwise, import the table anew with a --key that tells them apart");
+        }
+        return identity == ImportRequest.Identity.RELIABLE;
+    }
+
+    /** Writes the result for a row of the files, and its new baseline. */
+    private void advance(
+            MergedRow row, Map<Integer, Object> theirs, @Nullable Map<Integer, Object> result) {
+        write(row, result);
+        if (result == null || !(result.equals(theirs) || result.equals(row.onto(result)))) {
+            keptEdits++;
+        }
+        boolean isOwned =
+                row.isOwned() || request.overwrites() || (!row.isInGraph() && result != null);
+        if (row.imported == null
+                || isOwned != row.isOwned()
+                || !theirs.equals(row.base())
+                || !row.table().equals(row.imported.table())) {
+            byte[] values =
+                    row.type
+                            .rows()
+                            .encode(
+                                    row.withIdentity(
+                                            theirs, identity -> OpenRow.incarnated(identity, "")));
+            baseline.put(new Baseline.Imported(row.key, values, isOwned, row.table()), out);
+        }
+    }
+
+    /** Writes the result for a row that the files no longer have. */
+    private void forget(MergedRow row, @Nullable Map<Integer, Object> result) {
+        write(row, result);
+        if (row.imported != null) {
+            baseline.remove(row.ref(), out);
+        }
+    }
+
+    private void write(MergedRow row, @Nullable Map<Integer, Object> result) {
+        if (Objects.equals(result, row.ours())) {
+            return;
+        }
+        overwrittenEdits += row.losesEditTo(result) ? 1 : 0;
+        TypeRowCodec type = row.type.rows();
+        Map<Integer, Object> shown = Objects.requireNonNull(result == null ? row.ours() : result);
+        counts.add(
+                type.isOpen() ? JoinedRows.countedAs(OpenRow.of(shown)) : type.type().name(),
+                result == null
+                        ? Change.Kind.DELETED
+                        : row.isInGraph() ? Change.Kind.UPDATED : Change.Kind.INSERTED);
+        if (result == null) {
+            out.set(row.key, null, row.location());
+            return;
+        }
+        Map<Integer, Object> values =
+                row.isInGraph()
+                        ? result
+                        : row.withIdentity(
+                                completed(row, result),
+                                identity -> OpenRow.incarnated(identity, incarnation));
+        byte[] encoded = type.encode(values);
+        // The values are valid, but the row can lack a required one, or be too large.
+        if ((encoded.length > JoinedRows.UNCHECKED_BYTES
+                        || type.type().properties().stream()
+                                .anyMatch(each ->
+                                        !each.nullable() && !values.containsKey(each.number())))
+                && type.check()
+                                .checkTyped(
+                                        new HashMap<>(values),
+                                        locations.decode(row.location()),
+                                        RowCheck.Mode.WHOLE)
+                        instanceof RowCheck.Refused(List<Violation> all)) {
+            all.forEach(files.violations()::add);
+        }
+        out.set(row.key, encoded, row.location());
+    }
+
+    private boolean mayDelete(MergedRow row) {
+        return row.isOwned() && mayReplace(row);
+    }
+
+    /** A reference is a value of its row, so it changes whoever has created the relationship. */
+    private boolean mayReplace(MergedRow row) {
+        return row.isInGraph() && others.stream().noneMatch(each -> each.mayHave(row.ref()));
+    }
+
+    private boolean isReference(MergedRow row) {
+        ImportRequest.Table table = row.imported == null ? null : table(row);
+        return table != null && table.kind().isReference();
+    }
+
+    private void removeNode(MergedRow row, ImportRequest.Table table) {
+        if (!mayDelete(row)) {
+            forget(row, row.ours());
+            return;
+        }
+        var node = (Ref.NodeRef) row.ref();
+        // The references of an absent table have created it, so these files never had it.
+        if (row.hasOnly(table.key())
+                && relationships(node)
+                        .map(this::read)
+                        .anyMatch(each -> each.imported != null && table(each) == null)) {
+            return;
+        }
+        Optional<MergedRow> foreign =
+                relationships(node)
+                        .map(this::read)
+                        .filter(each ->
+                                !(isReference(each) ? mayReplace(each) : mayDelete(each))
+                                        || !Objects.equals(each.base(), each.ours()))
+                        .findFirst();
+        Map<Integer, Object> result =
+                foreign.isEmpty()
+                        ? conflicts.merge(node, row.base(), row.ours(), null)
+                        : conflicts.choose(
+                                node,
+                                row.base(),
+                                row.ours(),
+                                null,
+                                "it was removed from the files, and its relationship %s was added or changed in the graph"
+                                        .formatted(caption(foreign.get())));
+        forget(row, result);
+        if (result == null) {
+            relationships(node).forEach(edge -> orphans.add(LoadedRow.key(edge), NEW));
+        } else {
+            keptEdits++;
+            remember(node, Fate.KEPT);
+        }
+    }
+
+    private Stream<Ref.EdgeRef> relationships(Ref.NodeRef node) {
+        return rows.schema().edges().stream()
+                .flatMap(type ->
+                        Stream.concat(
+                                type.from().number() == node.type()
+                                        ? outgoing(type.number(), node.key())
+                                        : Stream.empty(),
+                                type.to().number() == node.type()
+                                        ? keys(space -> space.incoming(type.number(), node.key()))
+                                                .map(GraphKeys::incoming)
+                                        : Stream.empty()));
+    }
+
+    private Stream<Ref.EdgeRef> outgoing(int type, Tuple node) {
+        return keys(space -> space.outgoing(type, node)).map(GraphKeys::edge);
+    }
+
+    private Stream<Key> keys(Function<BranchKeys, KeyRange> range) {
+        return StreamSupport.stream(branch.scan(range).spliterator(), false)
+                .map(row -> {
+                    ResourceAccount.current().checkpoint();
+                    return row.key();
+                });
+    }
+
+    private List<Ref> ends(MergedRow row) {
+        var edge = (Ref.EdgeRef) row.ref();
+        return List.of(
+                rows.endOf(edge.type(), edge.from(), true),
+                rows.endOf(edge.type(), edge.to(), false));
+    }
+
+    private boolean hasEnd(MergedRow row, Fate fate) {
+        return !fates.isEmpty() && ends(row).stream().anyMatch(end -> fates.get(end) == fate);
+    }
+
+    private boolean lacksEnd(MergedRow row) {
+        return hasEnd(row, Fate.DELETED) || hasEnd(row, Fate.NEEDED);
+    }
+
+    private boolean returnsWithEnd(MergedRow row) {
+        return !row.isInGraph() && hasEnd(row, Fate.RESTORED) && !lacksEnd(row);
+    }
+
+    /**
+     * @param isReplaced whether its row is still in the files, with other ends or none
+     */
+    private void removeRelationship(MergedRow row, boolean isReplaced) {
+        if (isReplaced) {
+            var _ = checkSameEntity(row);
+        }
+        // A node that outlives its row keeps its references, like its other values.
+        boolean stays =
+                isReplaced
+                        ? !mayReplace(row)
+                        : isReference(row) || !mayDelete(row) || hasEnd(row, Fate.KEPT);
+        Map<Integer, Object> result =
+                stays ? row.ours() : conflicts.merge(row.ref(), row.base(), row.ours(), null);
+        keptEdits += !stays && result != null ? 1 : 0;
+        forget(row, result);
+    }
+
+    /**
+     * Merges a relationship of the files, and returns whether the graph has it afterwards.
+     *
+     * @param objection why adding it is a conflict, if it is one
+     */
+    private boolean mergeRelationship(MergedRow row, Optional<String> objection) {
+        Map<Integer, Object> theirs = theirs(row);
+        Map<Integer, Object> result = merged(row, theirs);
+        if (theirs.equals(row.base()) && returnsWithEnd(row)) {
+            result = theirs;
+        }
+        if (row.imported == null && !row.isInGraph() && (lacksEnd(row) || objection.isPresent())) {
+            result =
+                    conflicts.choose(
+                            row.ref(),
+                            null,
+                            null,
+                            theirs,
+                            "the files add it from %s to %s, and %s"
+                                    .formatted(
+                                            caption(read(ends(row).getFirst())),
+                                            caption(read(ends(row).getLast())),
+                                            lacksEnd(row)
+                                                    ? "one of these nodes was deleted in the graph"
+                                                    : objection.orElseThrow()));
+        }
+        if (result != null && lacksEnd(row)) {
+            for (Ref end : ends(row)) {
+                if (fates.replace(end, Fate.DELETED, Fate.NEEDED)) {
+                    MergedRow node = read(end);
+                    write(node, node.base());
+                    Baseline.Imported old = Objects.requireNonNull(node.imported);
+                    if (!old.isOwned()) {
+                        baseline.put(
+                                new Baseline.Imported(old.key(), old.values(), true, old.table()),
+                                out);
+                    }
+                }
+            }
+        }
+        advance(row, theirs, result);
+        return result != null;
+    }
+
+    private String caption(MergedRow row) {
+        if (!row.type.rows().isOpen()) {
+            return rows.key(row.ref()).toString();
+        }
+        Map<Integer, Object> values =
+                row.isInFiles() ? row.onto(row.base()) : row.isInGraph() ? row.ours() : row.base();
+        return values == null
+                ? "a new node"
+                : row.type.type() instanceof NodeType
+                        ? OpenRow.of(values).caption()
+                        : "(%s)-[:%s]->(%s)"
+                                .formatted(
+                                        caption(read(ends(row).getFirst())),
+                                        OpenRow.of(values).type(),
+                                        caption(read(ends(row).getLast())));
+    }
+
+    private void refuse(MergedRow row, String problem, String fix) {
+        files.violations()
+                .add(
+                        locations.decode(row.location()),
+                        "'%s' %s".formatted(caption(row), problem),
+                        fix);
+    }
+
+    /** Merges the relationships of one stored type, which come ordered by source and target. */
+    private final class RelationshipPass {
+        private final PeekingCursor inFiles;
+        private final boolean hasStored;
+
+        /** By table, the new single reference of the current source. */
+        private final Map<String, MergedRow> added = new TreeMap<>();
+
+        /** By table, the single reference that the current source had in the baseline. */
+        private final Map<String, MergedRow> removed = new HashMap<>();
+
+        private byte[] source = {};
+        private Tuple lastMissing = Tuple.of();
+        private @Nullable MergedRow lastAdded;
+
+        RelationshipPass(EdgeType type) {
+            inFiles = new PeekingCursor(sources.of(type.from()));
+            hasStored = branch.count(type) > 0;
+        }
+
+        void merge(MergedRow row) {
+            ImportRequest.Table table = table(row);
+            boolean syncs = table != null && request.files().syncs();
+            ImportRequest.Kind kind = table == null ? ImportRequest.Kind.ROWS : table.kind();
+            if (table != null && !syncs && kind == ImportRequest.Kind.MOVABLE) {
+                moved.add(tableName(row), row.ownKey(table.key()), row);
+            }
+            if (isSettled(row)) {
+                return;
+            }
+            if (table != null && !syncs && files.isKeyless(row)) {
+                checkParallel(row);
+            }
+            if (kind.isReference() && !Arrays.equals(source, row.source())) {
+                endSource();
+                source = row.source();
+            }
+            boolean isReplaced = kind.isReference() && inFiles.has(source);
+            if (row.isInFiles()) {
+                boolean canClash =
+                        kind == ImportRequest.Kind.REFERENCE
+                                && isReplaced
+                                && Objects.requireNonNull(inFiles.peek()).value().length > 0
+                                && !row.isInGraph();
+                if (!canClash || added.putIfAbsent(tableName(row), row) != null) {
+                    var _ = mergeRelationship(row, Optional.empty());
+                }
+            } else if (isReplaced || syncs) {
+                removed.put(isReplaced ? tableName(row) : "", row);
+                removeRelationship(row, isReplaced);
+            } else if (returnsWithEnd(row)) {
+                write(row, row.base());
+            }
+        }
+
+        /** Decides the new single references of a node. The graph may have moved them elsewhere. */
+        void endSource() {
+            added.forEach((table, row) -> {
+                MergedRow old = removed.get(table);
+                // Beside the imported relationship, another one is an addition and no move.
+                boolean isIntact = old != null && mayReplace(old);
+                Optional<MergedRow> rival = isIntact ? Optional.empty() : rivals(row).findFirst();
+                Optional<String> objection =
+                        rival.map(each -> "the graph has %s instead".formatted(caption(each)))
+                                .or(() ->
+                                        Optional.of(
+                                                        "the earlier reference was deleted in the graph")
+                                                .filter(_ ->
+                                                        old != null
+                                                                && !old.isInGraph()
+                                                                && !hasEnd(old, Fate.RESTORED)));
+                if (mergeRelationship(row, objection) && rival.isPresent()) {
+                    rivals(row).forEach(each -> write(each, null));
+                }
+            });
+            added.clear();
+            removed.clear();
+        }
+
+        /** The stored relationships with the same source and type. */
+        private Stream<MergedRow> rivals(MergedRow row) {
+            var edge = (Ref.EdgeRef) row.ref();
+            return !hasStored
+                    ? Stream.empty()
+                    : outgoing(edge.type(), edge.from())
+                            .filter(each ->
+                                    !row.type.rows().isOpen()
+                                            || each.key().string(0).equals(edge.key().string(0)))
+                            .map(ImportMerge.this::read);
+        }
+
+        private void checkParallel(MergedRow row) {
+            if (row.isInFiles() && row.imported != null) {
+                return;
+            }
+            if (row.isInFiles()) {
+                lastAdded = row;
+            } else {
+                lastMissing = parallels(row);
+            }
+            if (lastAdded != null && lastMissing.equals(parallels(lastAdded))) {
+                refuse(
+                        lastAdded,
+                        "can be new or changed, because the files lack an earlier relationship with the same ends",
+                        "name their key with --by TYPE=PROPERTY, or replace them with --sync");
+                lastAdded = null;
+            }
+        }
+
+        /** The key without the id. */
+        private static Tuple parallels(MergedRow row) {
+            Tuple key = row.ref().tuple();
+            return Tuple.ofAll(key.elements().subList(0, key.size() - 1));
+        }
+    }
+
+    @Override
+    public void close() {
+        try (memory;
+                moved;
+                sources) {
+            orphans.close();
+        }
+    }
+}

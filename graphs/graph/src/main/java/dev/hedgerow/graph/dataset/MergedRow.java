@@ -1,0 +1,208 @@
+package dev.hedgerow.graph.dataset;
+
+import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.load.LoadedType;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One key of an import, with its row in the baseline, the branch and the files. It decodes on
+ * demand.
+ */
+final class MergedRow {
+    /** The table of a row that several tables have. No sync removes it. */
+    private static final String SHARED = ":";
+
+    final LoadedType type;
+    final byte[] key;
+    final Baseline.@Nullable Imported imported;
+    final List<FileRows.FileRow> files = new ArrayList<>(1);
+    private final byte @Nullable [] stored;
+    private @Nullable Ref ref;
+    private @Nullable Map<Integer, Object> base;
+    private @Nullable Map<Integer, Object> ours;
+
+    MergedRow(
+            LoadedType type,
+            byte[] key,
+            Baseline.@Nullable Imported imported,
+            Optional<Reader.Entry> stored) {
+        this.type = type;
+        this.key = key;
+        this.imported = imported;
+        this.stored = stored.map(Reader.Entry::value).orElse(null);
+    }
+
+    Ref ref() {
+        if (ref == null) {
+            ref = LoadedRow.ref(key);
+        }
+        return ref;
+    }
+
+    boolean isInFiles() {
+        return !files.isEmpty();
+    }
+
+    boolean isInGraph() {
+        return stored != null;
+    }
+
+    boolean isOwned() {
+        return imported != null && imported.isOwned();
+    }
+
+    /** Whether all three versions are surely equal, as they are for most rows. */
+    boolean isUnchanged() {
+        return imported != null
+                && files.size() == 1
+                && Arrays.equals(stored, imported.values())
+                && files.getFirst().table().equals(imported.table())
+                && files.getFirst().isStoredAs(imported.values());
+    }
+
+    /** See {@link Baseline.Imported#table}. */
+    String table() {
+        String first = imported != null ? imported.table() : files.getFirst().table();
+        for (FileRows.FileRow file : files) {
+            if (!file.table().equals(first)) {
+                return SHARED;
+            }
+        }
+        return first;
+    }
+
+    byte[] location() {
+        return isInFiles() ? files.getFirst().location() : PlannedRows.NO_FILE;
+    }
+
+    @Nullable Map<Integer, Object> ours() {
+        if (ours == null && stored != null) {
+            ours = type.rows().decode(stored);
+        }
+        return ours;
+    }
+
+    @Nullable Map<Integer, Object> base() {
+        if (base == null && imported != null) {
+            base =
+                    Arrays.equals(stored, imported.values())
+                            ? ours()
+                            : aligned(type.rows().decode(imported.values()));
+        }
+        return base;
+    }
+
+    /** A row with the values of the files. */
+    Map<Integer, Object> onto(@Nullable Map<Integer, Object> row) {
+        Map<Integer, Object> result = row;
+        for (FileRows.FileRow file : files) {
+            result = file.onto(result);
+        }
+        return aligned(Objects.requireNonNull(result));
+    }
+
+    /** What an id was derived from is no value, so all versions take that from the branch. */
+    private Map<Integer, Object> aligned(Map<Integer, Object> row) {
+        Map<Integer, Object> our = ours();
+        return our == null ? row : withIdentity(row, _ -> OpenRow.names(our.get(OpenRow.IDENTITY)));
+    }
+
+    /** A row of a typed graph stays as it is. */
+    Map<Integer, Object> withIdentity(
+            Map<Integer, Object> row, UnaryOperator<List<String>> identity) {
+        if (!type.rows().isOpen()) {
+            return row;
+        }
+        OpenRow open = OpenRow.of(row);
+        return new OpenRow(
+                        open.id(),
+                        open.labels(),
+                        identity.apply(open.identity()),
+                        open.properties())
+                .values(type.type() instanceof NodeType);
+    }
+
+    /**
+     * A version whose values have the types of the files, where nothing else differs. The mapping
+     * of an open graph can widen a column, and no schema change converts the rows then.
+     */
+    @Nullable Map<Integer, Object> widened(
+            @Nullable Map<Integer, Object> row, Map<Integer, Object> theirs) {
+        if (row == null || table().isEmpty()) {
+            return row;
+        }
+        Map<?, Object> base = parts(base());
+        Map<?, Object> next = parts(theirs);
+        var parts = new LinkedHashMap<Object, Object>(parts(row));
+        parts.replaceAll((part, value) -> {
+            Object their = next.getOrDefault(part, value);
+            return !their.equals(base.get(part)) && Dataset.text(value).equals(Dataset.text(their))
+                    ? their
+                    : value;
+        });
+        return RowParts.row(type.rows(), parts, row);
+    }
+
+    Map<?, Object> parts(@Nullable Map<Integer, Object> row) {
+        return RowParts.of(type.rows(), row);
+    }
+
+    /** Whether a result undoes something that users have done to the row. */
+    boolean losesEditTo(@Nullable Map<Integer, Object> result) {
+        return !Objects.equals(base(), ours())
+                && (ours() == null
+                        || result == null
+                        || !Collections.disjoint(
+                                RowParts.differing(parts(base()), parts(ours())),
+                                RowParts.differing(parts(ours()), parts(result))));
+    }
+
+    /** Whether the imported node has no more than a reference would have given it. */
+    boolean hasOnly(List<String> key) {
+        Map<Integer, Object> row = Objects.requireNonNull(base());
+        return type.rows().isOpen()
+                ? key.containsAll(OpenRow.of(row).properties().names())
+                : type.type().properties().stream()
+                        .allMatch(each ->
+                                key.contains(each.name())
+                                        || each.defaultValue()
+                                                .equals(
+                                                        Optional.ofNullable(
+                                                                row.get(each.number()))));
+    }
+
+    /** The encoded key of an edge's source. */
+    byte[] source() {
+        return LoadedRow.nodeKeyAt(key, type.sortPrefix().length);
+    }
+
+    /** The encoded key of an edge among parallel ones. */
+    byte[] ownKey(List<String> properties) {
+        if (!type.rows().isOpen()) {
+            return Arrays.copyOfRange(
+                    key, Tuple.end(key, Tuple.end(key, type.sortPrefix().length)), key.length);
+        }
+        OpenValues.ByName values = OpenRow.of(onto(base())).properties();
+        return Tuple.ofAll(
+                        properties.stream()
+                                .map(name -> Dataset.text(values.getOrDefault(name, "")))
+                                .toList())
+                .encode();
+    }
+}

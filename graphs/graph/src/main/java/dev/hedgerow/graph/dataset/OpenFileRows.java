@@ -1,0 +1,752 @@
+package dev.hedgerow.graph.dataset;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.files.RawVector;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.ImportRequest;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.LoadViolations;
+import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.load.Loader;
+import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.load.SourceLocations;
+import dev.hedgerow.graph.merge.value.OpenMerge;
+import dev.hedgerow.graph.open.NewEntities;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ValueMap;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.Json;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.TextValues;
+import dev.hedgerow.schema.Values;
+import dev.hedgerow.schema.Vector;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the ids of an open graph for the rows of tables or graph files, by sort-merge joins.
+ *
+ * <p>The files name a node by a <i>handle</i>: a table by label and key, and a graph file by an id
+ * of its own. The nodes and the ends of relationships are sorted by handle, and get the ids of the
+ * {@link StoredEntities} with their keys, or new ones. Then the same happens to the relationships,
+ * by ends, type and key.
+ */
+final class OpenFileRows implements FileRows {
+    /** Of the combinations of labels. */
+    private static final int SHAPES_MAX = 10_000;
+
+    private static final long NODE = -1;
+    private static final byte[] NOTHING = {};
+
+    private final Optional<Schema> tables;
+    private final Datasets datasets;
+    private final Baseline baseline;
+    private final SourceLocations locations;
+    private final PlannedRows out;
+    private final TypeRowCodec nodes;
+    private final TypeRowCodec relationships;
+    private final NewEntities created;
+    private final Violations violations = new LoadViolations(Loader.VIOLATIONS_MAX);
+    private final Map<String, List<String>> nodeKeys = new HashMap<>();
+    private final Map<String, Set<List<String>>> typeKeys = new HashMap<>();
+    private final List<Shape> shapes = new ArrayList<>();
+    private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
+    private final List<ExternalSorter> sorters = new ArrayList<>();
+    private final ExternalSorter byHandle;
+
+    /** For graph files, the handle of each node under each of its keys. */
+    private final ExternalSorter byKey;
+
+    private long ends;
+
+    /**
+     * What many rows have in common.
+     *
+     * @param name the label whose key gives a new node its id, or the type of a relationship
+     */
+    private record Shape(
+            String table,
+            String name,
+            List<String> labels,
+            List<String> key,
+            Set<String> columns) {}
+
+    /**
+     * A row in a sorter.
+     *
+     * @param end for a relationship, twice its number, and one more at its target; else {@link
+     *     #NODE}
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Mention(int shape, int file, long line, long end, byte[] content) {
+        private static final int HEADER = 2 * Integer.BYTES + 2 * Long.BYTES;
+
+        byte[] with(byte[] other) {
+            return ByteBuffer.allocate(HEADER + other.length)
+                    .putInt(shape)
+                    .putInt(file)
+                    .putLong(line)
+                    .putLong(end)
+                    .put(other)
+                    .array();
+        }
+
+        static Mention of(byte[] bytes) {
+            var in = ByteBuffer.wrap(bytes);
+            return new Mention(
+                    in.getInt(),
+                    in.getInt(),
+                    in.getLong(),
+                    in.getLong(),
+                    Arrays.copyOfRange(bytes, HEADER, bytes.length));
+        }
+
+        byte[] location() {
+            return SourceLocations.encode(file, line);
+        }
+    }
+
+    OpenFileRows(
+            ImportRequest.Format format,
+            Datasets datasets,
+            Baseline baseline,
+            SourceLocations locations,
+            PlannedRows out) {
+        this.datasets = datasets;
+        this.baseline = baseline;
+        this.locations = locations;
+        this.out = out;
+        Schema open = datasets.rows.schema();
+        if (!open.isOpen()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Cannot import files that were read for an open graph into a typed one: import them again");
+        }
+        nodes = datasets.rows.of(open.nodes().getFirst());
+        relationships = datasets.rows.of(open.edges().getFirst());
+        created = new NewEntities(datasets.context, datasets.rows, datasets.state);
+        tables =
+                format instanceof ImportRequest.Format.Tables(Schema schema)
+                        ? Optional.of(schema)
+                        : Optional.empty();
+        if (format instanceof ImportRequest.Format.GraphFiles(var ofNodes, var ofTypes)) {
+            ofNodes.forEach((label, key) -> nodeKeys.put(label, List.of(key)));
+            ofTypes.forEach((type, key) -> typeKeys.put(type, Set.of(List.of(key))));
+        }
+        for (Schema schema : tables.stream().toList()) {
+            schema.nodes().forEach(type -> nodeKeys.put(type.name(), keyOf(type)));
+            schema.edges()
+                    .forEach(type ->
+                            typeKeys.computeIfAbsent(type.declaredName(), _ -> new HashSet<>())
+                                    .add(keyOf(type)));
+        }
+        byHandle = newSorter();
+        byKey = newSorter();
+    }
+
+    private static List<String> keyOf(EntityType type) {
+        return type.key().stream().map(Property::name).toList();
+    }
+
+    private ExternalSorter newSorter() {
+        LoadRequest.Limits limits = datasets.context.loads();
+        // About twice as many buffers fill at once as in a load.
+        sorters.add(new ExternalSorter(limits.folder(), limits.partBytes() / 2));
+        return sorters.getLast();
+    }
+
+    private int number(Shape shape) {
+        return shapeNumbers.computeIfAbsent(
+                shape,
+                _ -> {
+                    if (shapes.size() == SHAPES_MAX) {
+                        throw HedgerowException.of(
+                                Failure.LIMIT_EXCEEDED,
+                                "An import must have at most %,d types and combinations of labels: split the files"
+                                        .formatted(SHAPES_MAX));
+                    }
+                    shapes.add(shape);
+                    return shapes.size() - 1;
+                });
+    }
+
+    @Override
+    public Violations violations() {
+        return violations;
+    }
+
+    private void refuse(Mention row, String problem, String fix) {
+        violations.add(locations.decode(row.location()), problem, fix);
+    }
+
+    @Override
+    public void add(RowSource.Part part) {
+        switch (part) {
+            case RowBatch batch when tables.isPresent() -> addTable(batch, tables.get());
+            case RowBatch batch ->
+                    IntStream.range(0, batch.size()).mapToObj(batch::row).forEach(this::add);
+            case Row.BadRow bad -> violations.add(bad.violation());
+            case Row.NodeRow node when node.type().equals(OpenRow.NODE) -> addNode(node);
+            // The retired ids of another graph mean nothing here.
+            case Row.NodeRow _ -> {}
+            case Row.EdgeRow edge -> {
+                String type = String.valueOf(edge.values().get("type"));
+                int shape =
+                        number(
+                                new Shape(
+                                        Dataset.GRAPH_FILES,
+                                        type,
+                                        List.of(type),
+                                        keysOfType(type).iterator().next(),
+                                        Set.of()));
+                addEnds(
+                        mention(shape, edge, properties(edge, edge.values())),
+                        Tuple.of(edge.from().getFirst().toString()),
+                        Tuple.of(edge.to().getFirst().toString()));
+            }
+        }
+    }
+
+    private Set<List<String>> keysOfType(String type) {
+        return typeKeys.getOrDefault(type, tables.isPresent() ? Set.of() : Set.of(List.of()));
+    }
+
+    private Mention mention(int shape, Row row, OpenValues.ByName properties) {
+        return new Mention(
+                shape,
+                locations.number(row.place().file()),
+                row.place().line(),
+                NODE,
+                Values.encode(properties));
+    }
+
+    private OpenValues.ByName properties(Row row, Map<String, @Nullable Object> values) {
+        Property property = nodes.type().shape().property(OpenRow.PROPERTIES);
+        Object raw = values.get(property.name());
+        return (raw instanceof OpenValues.ByName ? raw : value(property, raw, row::place))
+                        instanceof OpenValues.ByName typed
+                ? typed
+                : OpenValues.ByName.EMPTY;
+    }
+
+    private void addNode(Row.NodeRow node) {
+        OpenValues.ByName properties = properties(node, node.values());
+        List<String> labels = OpenRow.names(node.values().get("labels"));
+        List<Tuple> keys = keysOfNode(labels, properties);
+        if (keys.isEmpty()) {
+            violations.add(
+                    node.place().toString(),
+                    "the node (%s) has no key, so it cannot be found again"
+                            .formatted(
+                                    labels.stream().map(":"::concat).collect(Collectors.joining())),
+                    "name the property that identifies the nodes of its label, with --by LABEL=PROPERTY");
+            return;
+        }
+        String label = Collections.min(keys).string(1);
+        Mention row =
+                mention(
+                        number(
+                                new Shape(
+                                        Dataset.GRAPH_FILES,
+                                        label,
+                                        labels,
+                                        nodeKeys.getOrDefault(label, List.of()),
+                                        Set.of())),
+                        node,
+                        properties);
+        Tuple handle = Tuple.of(String.valueOf(node.values().get("id")));
+        keys.forEach(key -> byKey.add(key.encode(), row.with(handle.encode())));
+        addMention(handle, row);
+    }
+
+    /** A node sorts before the ends that name it. */
+    private void addMention(Tuple handle, Mention row) {
+        byHandle.add(handle.with(row.end() != NODE).encode(), row.with(row.content()));
+    }
+
+    private void addEnds(Mention row, Tuple source, Tuple target) {
+        addMention(source, new Mention(row.shape(), row.file(), row.line(), ends++, row.content()));
+        addMention(target, new Mention(row.shape(), row.file(), row.line(), ends++, NOTHING));
+    }
+
+    private void addTable(RowBatch batch, Schema schema) {
+        EntityType type =
+                batch.isOfEdges()
+                        ? schema.edge(batch.type()).orElseThrow()
+                        : schema.node(batch.type()).orElseThrow();
+        int shape =
+                number(
+                        new Shape(
+                                Dataset.nameOf(type),
+                                type.declaredName(),
+                                List.of(type.declaredName()),
+                                keyOf(type),
+                                ValueMap.setOf(batch.values().keySet())));
+        List<Property> columns =
+                batch.values().keySet().stream()
+                        .map(name -> type.property(name).orElseThrow())
+                        .toList();
+        List<RawVector> vectors = List.copyOf(batch.values().values());
+        int file = locations.number(batch.file());
+        for (int i = 0; i < batch.size(); i++) {
+            Map<String, Object> values = cells(batch, i, columns, vectors);
+            var row =
+                    new Mention(
+                            shape,
+                            file,
+                            batch.lines()[i],
+                            NODE,
+                            Values.encode(OpenValues.ByName.of(values)));
+            if (type instanceof EdgeType edge) {
+                addEnds(
+                        row,
+                        keyOfNode(
+                                edge.from().name(),
+                                cells(batch, i, edge.from().key(), batch.from())),
+                        keyOfNode(edge.to().name(), cells(batch, i, edge.to().key(), batch.to())));
+            } else {
+                addMention(keyOfNode(type.name(), values), row);
+            }
+        }
+    }
+
+    private Map<String, Object> cells(
+            RowBatch batch, int row, List<Property> properties, List<RawVector> vectors) {
+        var values = new HashMap<String, Object>();
+        for (int i = 0; i < properties.size(); i++) {
+            Object value =
+                    value(
+                            properties.get(i),
+                            vectors.get(i).raw(row),
+                            () -> new SourceLocation(batch.file(), batch.lines()[row]));
+            if (value != null) {
+                values.put(properties.get(i).name(), value);
+            }
+        }
+        return values;
+    }
+
+    /** Parses a cell as a typed graph would. Null for no value, and after a violation. */
+    private @Nullable Object value(
+            Property property, @Nullable Object raw, Supplier<SourceLocation> location) {
+        try {
+            return raw == null
+                    ? null
+                    : switch (Values.typed(property, raw, "")) {
+                        // A vector would round the numbers to 32 bits.
+                        case Values.Typed(Vector _) ->
+                                OpenValues.ofCell(
+                                        raw instanceof String text
+                                                ? TextValues.guessed(text)
+                                                : raw);
+                        case Values.Typed(Object typed) -> typed == null ? null : open(typed);
+                        case Values.Refused(Violation violation) -> {
+                            violations.add(
+                                    location.get().toString(),
+                                    violation.problem(),
+                                    violation.fix());
+                            yield null;
+                        }
+                    };
+        } catch (IllegalArgumentException e) {
+            violations.add(
+                    location.get().toString(),
+                    "the column `%s` cannot be %s".formatted(property.name(), e.getMessage()),
+                    "convert it, or leave it out");
+            return null;
+        }
+    }
+
+    private static Object open(Object typed) {
+        return switch (typed) {
+            case Instant instant -> instant.atZone(ZoneOffset.UTC);
+            case UUID _, Json _ -> typed.toString();
+            case Long _, Double _ -> typed;
+            case Number _ -> OpenValues.ofCell(typed);
+            case List<?> list -> OpenValues.stored(list.stream().map(OpenFileRows::open).toList());
+            default -> typed;
+        };
+    }
+
+    private Tuple texts(List<String> key, Map<String, Object> values) {
+        var texts = new ArrayList<String>(key.size());
+        for (String name : key) {
+            Object value = values.getOrDefault(name, "");
+            texts.add(tables.isPresent() ? Dataset.text(value) : OpenValues.canonical(value));
+        }
+        return Tuple.ofAll(texts);
+    }
+
+    private Tuple keyOfNode(String label, Map<String, Object> values) {
+        return Tuple.of(true, label, texts(nodeKeys.getOrDefault(label, List.of()), values));
+    }
+
+    private List<Tuple> keysOfNode(List<String> labels, OpenValues.ByName values) {
+        var keys = new ArrayList<Tuple>(1);
+        for (String label : labels) {
+            List<String> key = nodeKeys.get(label);
+            if (key != null && values.keySet().containsAll(key)) {
+                keys.add(keyOfNode(label, values));
+            }
+        }
+        return keys;
+    }
+
+    private Tuple keyOfRelationship(
+            Tuple nodeIds, String type, List<String> key, OpenValues.ByName values) {
+        boolean isUnique = tables.isPresent() || !key.isEmpty();
+        List<String> names = isUnique ? key : values.names();
+        return Tuple.of(isUnique, nodeIds, type, Tuple.ofAll(names), texts(names, values));
+    }
+
+    private String named(byte[] key) {
+        Tuple parts = Tuple.decode(key);
+        return "%s with %s '%.100s'"
+                .formatted(
+                        parts.string(1),
+                        String.join(", ", nodeKeys.getOrDefault(parts.string(1), List.of())),
+                        parts.tuple(2).elements().stream()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(", ")));
+    }
+
+    @Override
+    public Iterator<KeyedBytes> sorted() {
+        ExternalSorter result = newSorter();
+        ExternalSorter found = newSorter();
+        var movedNodes = new HashMap<Tuple, Tuple>();
+        BiConsumer<Ref, Ref> move = (from, to) -> baseline.move(from, to, out);
+        try (byHandle;
+                var stored =
+                        new StoredEntities(
+                                datasets.context.loads(),
+                                move.andThen(
+                                        (from, to) -> movedNodes.put(from.tuple(), to.tuple())))) {
+            stored.read(baseline, nodes, (_, node) -> keysOfNode(node.labels(), node.properties()));
+            joinNodes(
+                    tables.isPresent()
+                            ? (handle, row) -> find(stored, handle, row)
+                            : matches(stored),
+                    found,
+                    result);
+            stored.finish();
+        }
+        if (!movedNodes.isEmpty()) {
+            baseline.scan(relationships.type())
+                    .forEachRemaining(row -> {
+                        var edge = (Ref.EdgeRef) LoadedRow.ref(row.key());
+                        var moved =
+                                new Ref.EdgeRef(
+                                        edge.type(),
+                                        movedNodes.getOrDefault(edge.from(), edge.from()),
+                                        movedNodes.getOrDefault(edge.to(), edge.to()),
+                                        edge.key());
+                        if (!moved.equals(edge)) {
+                            move.accept(edge, moved);
+                        }
+                    });
+        }
+        try (var paired = pairEnds(found);
+                var stored = new StoredEntities(datasets.context.loads(), move)) {
+            stored.read(
+                    baseline,
+                    relationships,
+                    (key, row) -> {
+                        Tuple edge = Tuple.decode(key);
+                        return keysOfType(row.type()).stream()
+                                .filter(row.properties().keySet()::containsAll)
+                                .map(own ->
+                                        keyOfRelationship(
+                                                edge.tuple(2).with(edge.tuple(3)),
+                                                row.type(),
+                                                own,
+                                                row.properties()))
+                                .toList();
+                    });
+            joinRelationships(new PeekingCursor(paired.sorted()), stored, result);
+            stored.finish();
+        }
+        if (!violations.isEmpty()) {
+            var _ = violations.rejected().orThrow();
+        }
+        return result.sorted();
+    }
+
+    private Optional<UUID> find(StoredEntities stored, byte[] key, Mention row) {
+        List<UUID> ids = stored.find(key);
+        if (ids.size() > 1) {
+            refuse(
+                    row,
+                    "several nodes are " + named(key),
+                    "delete one of them, or choose a key that is unique");
+        }
+        return ids.isEmpty() ? Optional.empty() : Optional.of(ids.getFirst());
+    }
+
+    /**
+     * Finds the nodes of graph files by each of their labels. The result takes ascending handles.
+     */
+    private BiFunction<byte[], Mention, Optional<UUID>> matches(StoredEntities stored) {
+        ExternalSorter matches = newSorter();
+        try (byKey) {
+            var sorted = new PeekingCursor(byKey.sorted());
+            for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
+                Mention row = Mention.of(first.value());
+                find(stored, first.key(), row)
+                        .ifPresent(id -> matches.add(row.content(), Tuple.of(id).encode()));
+                for (sorted.next(); sorted.has(first.key()); sorted.next()) {
+                    refuse(
+                            current(sorted),
+                            "%s is already in %s"
+                                    .formatted(
+                                            named(first.key()), locations.decode(row.location())),
+                            "keep one of the rows");
+                }
+            }
+        }
+        var cursor = new PeekingCursor(matches.sorted());
+        return (handle, row) -> {
+            var ids = new LinkedHashSet<UUID>();
+            for (; cursor.has(handle); cursor.next()) {
+                ids.add(id(Tuple.decode(Objects.requireNonNull(cursor.peek()).value()), 0));
+            }
+            if (ids.size() > 1) {
+                refuse(
+                        row,
+                        "the keys of the labels %s find different nodes"
+                                .formatted(String.join(" and ", shapes.get(row.shape()).labels())),
+                        "delete one of these nodes, or give the labels keys that agree");
+            }
+            return ids.stream().findFirst();
+        };
+    }
+
+    private static Mention current(PeekingCursor cursor) {
+        return Mention.of(Objects.requireNonNull(cursor.peek()).value());
+    }
+
+    private static UUID id(Tuple tuple, int index) {
+        return (UUID) Objects.requireNonNull(tuple.get(index));
+    }
+
+    private void joinNodes(
+            BiFunction<byte[], Mention, Optional<UUID>> stored,
+            ExternalSorter found,
+            ExternalSorter result) {
+        byte[] handle = NOTHING;
+        Optional<UUID> id = Optional.empty();
+        for (Iterator<KeyedBytes> sorted = byHandle.sorted(); sorted.hasNext(); ) {
+            KeyedBytes record = sorted.next();
+            Mention row = Mention.of(record.value());
+            if (!Arrays.equals(
+                    handle, 0, handle.length, record.key(), 0, record.key().length - 1)) {
+                handle = Arrays.copyOf(record.key(), record.key().length - 1);
+                id = stored.apply(handle, row);
+            }
+            if (row.end() == NODE) {
+                OpenRow node = entity(row, id, List.of());
+                id = Optional.of(node.id());
+                result.add(
+                        LoadedRow.key(created.ref(node, List.of())),
+                        row.with(nodes.encode(node.values(true))));
+            } else if (id.isPresent()) {
+                found.add(
+                        Tuple.of(row.end(), id.get()).encode(),
+                        row.end() % 2 == 0 ? record.value() : NOTHING);
+            } else if (tables.isPresent() || violations.isEmpty()) {
+                refuse(
+                        row,
+                        "the relationship refers to a missing "
+                                + (tables.isPresent() ? named(handle) : "node"),
+                        "import that node too");
+            }
+        }
+    }
+
+    private OpenRow entity(Mention row, Optional<UUID> id, List<UUID> nodeIds) {
+        Shape shape = shapes.get(row.shape());
+        var properties = new OpenValues.Encoded(row.content());
+        return id.isPresent()
+                ? new OpenRow(id.get(), shape.labels(), List.of(), properties)
+                : created.create(
+                        shape.labels(),
+                        OpenRow.identity(List.of(shape.name()), shape.key()),
+                        properties,
+                        nodeIds,
+                        _ -> false);
+    }
+
+    /** Sorts the relationships by their keys, once the ids of both ends are known. */
+    private ExternalSorter pairEnds(ExternalSorter found) {
+        ExternalSorter paired = newSorter();
+        try (found) {
+            // After a violation, an end can be missing.
+            for (Iterator<KeyedBytes> sorted = found.sorted();
+                    violations.isEmpty() && sorted.hasNext(); ) {
+                KeyedBytes source = sorted.next();
+                Tuple nodeIds =
+                        Tuple.of(
+                                id(Tuple.decode(source.key()), 1),
+                                id(Tuple.decode(sorted.next().key()), 1));
+                Mention row = Mention.of(source.value());
+                Shape shape = shapes.get(row.shape());
+                var values = new OpenValues.Encoded(row.content());
+                if (!values.keySet().containsAll(shape.key())) {
+                    refuse(
+                            row,
+                            "the relationship %s has no `%s`"
+                                    .formatted(shape.name(), String.join(", ", shape.key())),
+                            "give it one, or name no key for its type");
+                }
+                paired.add(
+                        keyOfRelationship(nodeIds, shape.name(), shape.key(), values).encode(),
+                        source.value());
+            }
+        }
+        return paired;
+    }
+
+    private void joinRelationships(
+            PeekingCursor sorted, StoredEntities stored, ExternalSorter result) {
+        for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
+            Tuple key = Tuple.decode(first.key());
+            List<UUID> nodeIds = List.of(id(key.tuple(1), 0), id(key.tuple(1), 1));
+            List<UUID> ids = stored.find(first.key());
+            var attempts = new AtomicLong();
+            for (int ordinal = 0; sorted.has(first.key()); sorted.next(), ordinal++) {
+                Mention row = current(sorted);
+                if (key.bool(0) && (ordinal > 0 || ids.size() > 1)) {
+                    refuse(
+                            row,
+                            "several %s in the %s have these ends and this key"
+                                    .formatted(key.string(2), ordinal > 0 ? "files" : "graph"),
+                            "delete one of them, or choose a key that is unique");
+                }
+                OpenRow edge =
+                        ordinal < ids.size() || key.bool(0)
+                                ? entity(
+                                        row,
+                                        ordinal < ids.size()
+                                                ? Optional.of(ids.get(ordinal))
+                                                : Optional.empty(),
+                                        nodeIds)
+                                : created.createParallel(
+                                        key.string(2),
+                                        new OpenValues.Encoded(row.content()),
+                                        nodeIds,
+                                        attempts,
+                                        ref ->
+                                                datasets.state.has(ref)
+                                                        || baseline.get(ref) != null);
+                result.add(
+                        LoadedRow.key(created.ref(edge, nodeIds)),
+                        row.with(relationships.encode(edge.values(false))));
+            }
+        }
+    }
+
+    @Override
+    public boolean isKeyless(MergedRow relationship) {
+        return tables.isEmpty()
+                && !typeKeys.containsKey(((Ref.EdgeRef) relationship.ref()).key().string(0));
+    }
+
+    @Override
+    public FileRow row(KeyedBytes record, MergedRow target) {
+        Mention row = Mention.of(record.value());
+        return new Found(row, shapes.get(row.shape()), target);
+    }
+
+    private record Found(Mention mention, Shape shape, MergedRow target) implements FileRow {
+        @Override
+        public byte[] location() {
+            return mention.location();
+        }
+
+        @Override
+        public String table() {
+            return shape.table();
+        }
+
+        @Override
+        public boolean isStoredAs(byte[] row) {
+            return Arrays.equals(mention.content(), row);
+        }
+
+        @Override
+        public Map<Integer, Object> onto(@Nullable Map<Integer, Object> row) {
+            OpenRow own = OpenRow.of(target.type.rows().decode(mention.content()));
+            OpenRow old = row == null ? own : OpenRow.of(row);
+            // A graph file has all properties and labels, unless a table has given the row others.
+            boolean isWhole = target.table().equals(Dataset.GRAPH_FILES);
+            var values = new HashMap<String, Object>(isWhole ? Map.of() : old.properties());
+            shape.columns().forEach(values::remove);
+            values.putAll(own.properties());
+            for (String name : isWhole || target.isOwned() ? List.<String>of() : shape.key()) {
+                // A table does not know whether somebody else's key is a string or a number.
+                Object stored = OpenMerge.properties(target.ours()).get(name);
+                values.computeIfPresent(
+                        name,
+                        (_, value) ->
+                                stored != null && Dataset.text(stored).equals(Dataset.text(value))
+                                        ? stored
+                                        : value);
+            }
+            var labels = new LinkedHashSet<>(old.labels());
+            Map<Integer, Object> base = target.base();
+            if (isWhole && base != null) {
+                labels.removeIf(label ->
+                        !own.labels().contains(label) && OpenRow.of(base).labels().contains(label));
+            }
+            labels.addAll(own.labels());
+            return new OpenRow(
+                            own.id(),
+                            List.copyOf(labels),
+                            old.identity(),
+                            OpenValues.ByName.of(values))
+                    .values(target.type.type() instanceof NodeType);
+        }
+    }
+
+    @Override
+    public void close() {
+        sorters.forEach(ExternalSorter::close);
+    }
+}

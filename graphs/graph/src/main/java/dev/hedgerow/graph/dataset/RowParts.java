@@ -1,0 +1,63 @@
+package dev.hedgerow.graph.dataset;
+
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The values of a row that merge independently: properties, and the labels of an open graph. */
+final class RowParts {
+    private RowParts() {}
+
+    private record Label(String name) {}
+
+    /** By property number, or in an open graph by property name and label. Empty without a row. */
+    static Map<?, Object> of(TypeRowCodec type, @Nullable Map<Integer, Object> row) {
+        if (row == null || !type.isOpen()) {
+            return row == null ? Map.of() : row;
+        }
+        OpenRow open = OpenRow.of(row);
+        var parts = new LinkedHashMap<Object, Object>(open.properties());
+        open.labels().forEach(label -> parts.put(new Label(label), true));
+        return parts;
+    }
+
+    /** The inverse of {@link #of}, with the id of another row. */
+    static Map<Integer, Object> row(
+            TypeRowCodec type, Map<?, Object> parts, Map<Integer, Object> like) {
+        var numbered = new HashMap<Integer, Object>();
+        var named = new HashMap<String, Object>();
+        var labels = new ArrayList<String>();
+        parts.forEach((part, value) -> {
+            switch (part) {
+                case Integer number -> numbered.put(number, value);
+                case Label(String name) -> labels.add(name);
+                default -> named.put(part.toString(), value);
+            }
+        });
+        return type.isOpen()
+                ? new OpenRow(
+                                OpenRow.of(like).id(),
+                                labels,
+                                OpenRow.of(like).identity(),
+                                OpenValues.ByName.of(named))
+                        .values(type.type() instanceof NodeType)
+                : numbered;
+    }
+
+    /** The parts that differ between two rows. */
+    static Set<Object> differing(Map<?, Object> one, Map<?, Object> other) {
+        var parts = new LinkedHashSet<Object>(one.keySet());
+        parts.addAll(other.keySet());
+        parts.removeIf(part -> Objects.equals(one.get(part), other.get(part)));
+        return parts;
+    }
+}

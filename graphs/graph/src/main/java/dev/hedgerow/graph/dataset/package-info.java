@@ -1,0 +1,35 @@
+/**
+ * Repeated imports as three-way merges, like the last applied configuration of {@code kubectl
+ * apply} (decision 0155).
+ *
+ * <h2>Model</h2>
+ *
+ * <p>A <i>dataset</i> is a named series of imports. Its <i>mapping</i> has a row for each table
+ * ({@link Datasets}). Its {@link Baseline} has, for each imported node and relationship, the values
+ * last read from the files, and whether the dataset <i>owns</i> the row, that is, created it. Both
+ * are rows of hidden system types, so they fork, merge, revert and are dumped with the data. No
+ * request can name these types.
+ *
+ * <h2>Order of an import</h2>
+ *
+ * <ol>
+ *   <li>{@link FileRows} sorts the input by the stored key of each row. For an open graph, {@link
+ *       OpenFileRows} first finds the id of each key, in the baseline and then in the branch.
+ *   <li>{@link ImportMerge} joins them with the baseline (base) and the branch (ours). It produces
+ *       the changed rows of both, or conflicts.
+ *   <li>{@link Importer} commits these and the mapping as one load, which checks all constraints.
+ * </ol>
+ *
+ * <p>Steps 1 and 2 hold no lock. If the branch gets a commit meanwhile they are repeated, the third
+ * time under the lock of a bulk load. A crash before the commit changes nothing.
+ *
+ * <h2>Limits</h2>
+ *
+ * <p>All joins are sort-merge joins. Only the keys of nodes that users have deleted or recreated
+ * stay in memory, charged to the caller. An import reads the whole baseline of its dataset, and in
+ * an open graph also the whole branch.
+ */
+@NullMarked
+package dev.hedgerow.graph.dataset;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+package dev.hedgerow.graph.load;
+
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import java.util.Iterator;
+
+/** The rows of a load that are computed from the state of the branch, as those of an import are. */
+public interface LoadPlan {
+    /**
+     * Computes the rows for a state, unless they were computed for the same head.
+     *
+     * @return whether they need a bulk load
+     */
+    boolean prepare(BranchSnapshot branch);
+
+    /**
+     * The records of {@link LoadedRow} in key order. Those that need a bulk load are read only
+     * once.
+     */
+    Iterator<KeyedBytes> sorted();
+
+    SourceLocations locations();
+
+    /** Receives the progress of {@link LoadWriter}, and can throw to end the load. */
+    void written(long steps);
+}

@@ -1,0 +1,137 @@
+package dev.hedgerow.graph.merge;
+
+import dev.hedgerow.graph.ImportRequest;
+import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.branch.ValueOrigins;
+import dev.hedgerow.graph.migration.MergeSchemas;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Violations;
+import dev.hedgerow.schema.OpenRow;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges single rows of an import with the rules, conflict ids and resolutions of a branch merge.
+ */
+public final class ImportConflicts {
+    private final GraphContext context;
+    private final BranchSnapshot target;
+    private final ThreeWayMerge merge;
+
+    public ImportConflicts(
+            GraphContext context,
+            BranchSnapshot target,
+            ImportRequest request,
+            Violations violations) {
+        this.context = context;
+        this.target = target;
+        BranchOverlay ours = target.layers();
+        var schemas =
+                new MergeSchemas(
+                        context, target.branch(), ours, ours, context.rows(target.branch()));
+        MergeRequest resolving =
+                MergeRequest.of("", target.branch().name(), "").resolving(request.resolutions());
+        merge =
+                new ThreeWayMerge(
+                        new MergeSides(
+                                MergeBase.State.of(ours), ours, ours, schemas, Optional.empty()),
+                        request.overwrites()
+                                ? resolving.otherwise(new MergeRequest.Resolution.Theirs())
+                                : request.otherwise().map(resolving::otherwise).orElse(resolving),
+                        violations,
+                        MergePreview.Page.FIRST);
+    }
+
+    /** The merged row, which has our values where a conflict stays open. Null is no row. */
+    public @Nullable Map<Integer, Object> merge(
+            Ref ref,
+            @Nullable Map<Integer, Object> base,
+            @Nullable Map<Integer, Object> ours,
+            @Nullable Map<Integer, Object> theirs) {
+        if (Objects.equals(base, theirs) || Objects.equals(ours, theirs)) {
+            return ours;
+        }
+        if (Objects.equals(base, ours)) {
+            return theirs;
+        }
+        return ours != null && theirs != null
+                ? merge.merge(new RowVersions(ref, base, ours, theirs))
+                : choose(
+                        ref,
+                        base,
+                        ours,
+                        theirs,
+                        ours == null
+                                ? "it was deleted in the graph and changed in the files"
+                                : "it was changed in the graph and removed from the files");
+    }
+
+    /**
+     * The version that wins a conflict of whole rows. Without a resolution it records the conflict.
+     */
+    public @Nullable Map<Integer, Object> choose(
+            Ref ref,
+            @Nullable Map<Integer, Object> base,
+            @Nullable Map<Integer, Object> ours,
+            @Nullable Map<Integer, Object> theirs,
+            String problem) {
+        return switch (merge.wholeRow(
+                new RowVersions(ref, base, ours, theirs),
+                MergeConflict.Kind.DELETED_AND_CHANGED,
+                problem)) {
+            case MergeRequest.Resolution.Theirs _ -> theirs;
+            case MergeRequest.Resolution.Base _ -> base;
+            case null, default -> ours;
+        };
+    }
+
+    /**
+     * The conflicts without a resolution, each with the commit of the manual edit.
+     *
+     * @throws HedgerowException INVALID_REQUEST if a resolution names no conflict
+     */
+    public MergeOutcome.Conflicts open() {
+        Conflicts all = merge.conflicts();
+        all.requireResolutionsUsed();
+        var state = new ValueOrigins.State(target.branch(), target.timestamp());
+        List<MergeConflict> listed =
+                new ConflictSources(context, List.of(), state, state)
+                        .of(all.listed()).stream()
+                                .map(each ->
+                                        new MergeConflict(
+                                                each.id(),
+                                                each.kind(),
+                                                each.entity(),
+                                                each.property(),
+                                                each.base(),
+                                                each.ours(),
+                                                each.theirs().with(Optional.empty()),
+                                                each.digest(),
+                                                each.property()
+                                                        .map(name ->
+                                                                "%s: the graph and the files have set %s to different values"
+                                                                        .formatted(
+                                                                                each.row()
+                                                                                        .map(
+                                                                                                OpenRow
+                                                                                                        ::caption)
+                                                                                        .orElseGet(
+                                                                                                each
+                                                                                                                .entity()
+                                                                                                        ::toString),
+                                                                                name))
+                                                        .orElseGet(each::problem),
+                                                each.row()))
+                                .toList();
+        return new MergeOutcome.Conflicts(listed, all.total());
+    }
+}

@@ -1,0 +1,21 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.files.Row;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** The rows of an existing graph, to which the files of an import can refer. */
+@FunctionalInterface
+public interface StoredRows {
+    /** A graph without rows. */
+    StoredRows NONE = (_, _) -> {};
+
+    /** Passes the rows of some types, each with whether a sync of its type can delete it. */
+    void read(Set<String> types, BiConsumer<Row, Boolean> action);
+
+    /** What a user must do to give a type another key or shape. */
+    default String remedy(String type) {
+        return "Remove %s and the edge types that use it from the schema, with 'hedgerow schema apply'. That deletes their rows, so import their files again, with these choices"
+                .formatted(type);
+    }
+}
