@@ -719,7 +719,10 @@ final class OpenFileRows implements FileRows {
             var values = new HashMap<String, Object>(isWhole ? Map.of() : old.properties());
             shape.columns().forEach(values::remove);
             values.putAll(own.properties());
-            for (String name : isWhole || target.isOwned() ? List.<String>of() : shape.key()) {
+            for (String name :
+                    isWhole || (target.isOwned() && target.table().equals(table()))
+                            ? List.<String>of()
+                            : shape.key()) {
                 // A table does not know whether somebody else's key is a string or a number.
                 Object stored = OpenMerge.properties(target.ours()).get(name);
                 values.computeIfPresent(

@@ -1,0 +1,421 @@
+package dev.hedgerow.server.live.uploads;
+
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.server.live.LiveServer;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+
+/** Datasets together with reviews, rules, branches, schema changes, erasure and dumps. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class DatasetTest {
+    private static final String FILE = "people.csv";
+    private static final String ALL = "MATCH (p:Person) RETURN p.name, p.age ORDER BY p.id";
+    private static final Map<String, Object> SYNC = Map.of("sync", true);
+
+    private LiveServer server;
+    private int serial;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        server = new LiveServer(folder);
+    }
+
+    @AfterAll
+    void stop() {
+        server.close();
+    }
+
+    private static String people(String rows) {
+        return "id,name,age\n" + rows.replace(' ', '\n') + "\n";
+    }
+
+    private ImportedGraph create(Kind kind) {
+        return ImportedGraph.create(
+                server, "g" + serial++, kind, FILE, people("1,Ann,30 2,Bob,40 3,Cy,50"));
+    }
+
+    private static JsonNode sync(ImportedGraph graph, String rows) {
+        Answer answer = graph.load(SYNC, FILE, people(rows));
+        ok(answer);
+        return answer.json();
+    }
+
+    /** Protects main, with a rule that merges small reviews. */
+    private ImportedGraph agentOf(ImportedGraph graph) {
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        graph.path("/branches/main"),
+                        Map.of("protected", true)));
+        graph.post("/rules", Map.of("merges", Map.of("main", Map.of("rows", 50))));
+        return new ImportedGraph(
+                server,
+                server.post(
+                                "/v1/tokens",
+                                Map.of(
+                                        "name",
+                                        graph.name(),
+                                        "right",
+                                        "write",
+                                        "branches",
+                                        "agent/"))
+                        .text("token"),
+                graph.name(),
+                "main");
+    }
+
+    private JsonNode review(ImportedGraph agent, Consumer<ImportedGraph> work) {
+        ImportedGraph branch = agent.fork("agent/" + serial++);
+        work.accept(branch);
+        return server.get(
+                        agent.path(
+                                "/reviews/"
+                                        + agent.post("/reviews", Map.of("from", branch.branch()))
+                                                .get("id")
+                                                .asString()))
+                .json();
+    }
+
+    private void assertReviewSays(ImportedGraph agent, String words, Consumer<ImportedGraph> work) {
+        JsonNode review =
+                review(
+                        agent,
+                        work.andThen(branch ->
+                                branch.rows("CREATE (:Person {id: 99, name: 'Bait', age: 1})")));
+        assertThat(review.get("state").asString()).isEqualTo("open");
+        assertThat(review.at("/effect/datasets").toString()).contains(words);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reviewSaysWhatLaterImportsWouldDoAndNoRuleMergesIt(Kind kind) {
+        ImportedGraph graph = create(kind);
+        graph.rows(
+                "MATCH (p:Person {id: 1}) SET p.age = 31 CREATE (:Person {id: 7, name: 'Own', age: 70})");
+        ImportedGraph agent = agentOf(graph);
+
+        assertReviewSays(
+                agent,
+                "A later sync deletes",
+                branch -> ok(branch.load(Map.of("overwrite", true), FILE, people("7,Own,70"))));
+        assertReviewSays(
+                agent,
+                "can overwrite",
+                branch -> ok(branch.load(Map.of(), FILE, people("1,Ann,31"))));
+        assertReviewSays(
+                agent,
+                "does not write",
+                branch -> {
+                    ok(branch.load(Map.of(), FILE, people("8,Hidden,1")));
+                    branch.rows("MATCH (p:Person {id: 8}) DELETE p");
+                });
+        assertReviewSays(
+                agent,
+                "parsing options",
+                branch ->
+                        ok(branch.load(Map.of("nulls", List.of("Bob")), FILE, people("3,Cy,50"))));
+        assertReviewSays(
+                agent,
+                "is deleted",
+                branch ->
+                        ok(
+                                server.ask(
+                                        agent.token(),
+                                        "DELETE",
+                                        graph.path("/datasets/default?on=" + branch.branch()),
+                                        null)));
+        assertThat(
+                        server.ask(agent.token(), "DELETE", graph.path("/datasets/default"), null)
+                                .status())
+                .isEqualTo(403);
+        assertThat(
+                        review(agent, branch -> ok(branch.load(Map.of(), FILE, people("4,Di,60"))))
+                                .get("state")
+                                .asString())
+                .isEqualTo("merged");
+
+        sync(graph, "1,Ann,30 2,Bob,40");
+        assertThat(graph.query(ALL)).isEqualTo("[[Ann,31],[Bob,40],[Own,70]]");
+    }
+
+    @Test
+    void ruleTreatsTheKeyOfADatasetAsUnique() {
+        ImportedGraph agent = agentOf(create(Kind.OPEN));
+        for (String nodes :
+                List.of(
+                        "(:Person {id: 1})",
+                        "(:Person {id: '1'})",
+                        "(:Person {id: 5}), (:Person {id: 5})")) {
+            assertThat(
+                            review(agent, branch -> branch.rows("CREATE " + nodes))
+                                    .path("notAutomatic")
+                                    .asString())
+                    .contains("second Person");
+        }
+        assertThat(
+                        review(agent, branch -> branch.rows("CREATE (:Person {id: 5})"))
+                                .get("state")
+                                .asString())
+                .isEqualTo("merged");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void rejectedImportIsProposedAgainAndALeftOutRowIsNot(Kind kind) {
+        ImportedGraph graph = create(kind);
+        Map<String, Object> target = Map.of("graph", graph.name());
+        Supplier<String> propose =
+                () ->
+                        graph.run(target, target, FILE, people("1,Ann,31 2,Bob,41"))
+                                .json()
+                                .path("review")
+                                .asString("");
+        graph.post("/reviews/%s/close".formatted(propose.get()), Map.of());
+        String review = "/reviews/" + propose.get();
+        JsonNode effect = server.get(graph.path(review)).json().get("effect");
+        assertThat(effect.get("datasets")).isEmpty();
+        JsonNode changes = server.get(graph.path(review + "/changes")).json().get("changes");
+        assertThat(changes).hasSize(2);
+        JsonNode bob =
+                changes.valueStream()
+                        .filter(each -> each.toString().contains("Bob"))
+                        .findFirst()
+                        .orElseThrow();
+        JsonNode rest =
+                graph.post(
+                        review + "/leave-out",
+                        Map.of("ids", List.of(bob.get("id")), "ifFrom", effect.get("fromCommit")));
+        graph.post(review + "/merge", Map.of("ifFrom", rest.get("commit")));
+
+        assertThat(propose.get()).isEmpty();
+        assertThat(graph.query(ALL)).isEqualTo("[[Ann,31],[Bob,40],[Cy,50]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void hiddenRowsCannotBeReadOrWritten(Kind kind) {
+        ImportedGraph graph = create(kind);
+        String first = graph.head();
+        sync(graph, "1,Ann,31 4,Di,60");
+        for (String read :
+                List.of(
+                        "/feed",
+                        "/commits",
+                        "/export",
+                        "/diff?from=" + first,
+                        "/schema?counts=true")) {
+            Answer answer = server.get(graph.path(read));
+            ok(answer);
+            assertThat(answer.body()).doesNotContain("_Baseline", "_Dataset");
+        }
+        assertThat(
+                        server.post(
+                                        graph.path("/load"),
+                                        "{\"type\": \"_Dataset\", \"data\": {\"dataset\": \"a\", \"ofNodes\": true, \"table\": \"\"}}")
+                                .body())
+                .contains("no node type '_Dataset'");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void baselinesOfTwoBranchesFollowTheMergedRows(Kind kind) {
+        ImportedGraph graph = create(kind);
+        sync(graph.fork("b"), "1,Anna,32 2,Bob,41 4,Di,60");
+        sync(graph, "1,Ann,31 2,Bobby,40 3,Cy,51 4,Di,60");
+        graph.post("/merge", Map.of("from", "b", "policy", "theirs"));
+        assertThat(graph.query(ALL)).isEqualTo("[[Anna,32],[Bobby,41],[Di,60]]");
+
+        assertThat(sync(graph, "1,Ann,31 2,Bob,40 3,Cy,51").get("keptEdits").asInt()).isZero();
+        assertThat(graph.query(ALL)).isEqualTo("[[Ann,31],[Bob,40],[Cy,51]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void editsSurviveWiderKeysAndColumns(Kind kind) {
+        ImportedGraph graph = create(kind);
+        graph.rows(
+                "MATCH (a:Person {id: 1}), (b:Person {id: 2}) SET a.name = 'Anna', a.age = 31 DELETE b");
+        assertThat(sync(graph, "1,Ann,30 2,Bob,40 x4,Di,old").get("keptEdits").asInt())
+                .isEqualTo(2);
+        assertThat(graph.query(ALL)).isEqualTo("[[Anna,31],[Di,old]]");
+    }
+
+    private void changeSchema(ImportedGraph graph, boolean erases, UnaryOperator<String> edit) {
+        JsonNode plan =
+                graph.post(
+                        "/schema/apply",
+                        Map.of(
+                                "schema",
+                                edit.apply(server.get(graph.path("/schema")).text("text")),
+                                "allowDataLoss",
+                                erases));
+        assertThat(server.ended(plan.at("/operation/id").asString()).get("state").asString())
+                .isEqualTo("succeeded");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "TYPED_LARGE"})
+    void renamedPropertyKeepsItsColumnAndADroppedOneIsIgnored(Kind kind) {
+        ImportedGraph graph = create(kind);
+        graph.rows("MATCH (a:Person {id: 1}) SET a.name = 'Anna'");
+        changeSchema(
+                graph,
+                false,
+                text ->
+                        text.replace("age: I64", "")
+                                .replace("name: String", "title: String @rename_from(\"name\")"));
+        for (String name : List.of("Bobby", "Robert")) {
+            sync(graph, "1,Ann,31 2,%s,41".formatted(name));
+            assertThat(graph.query("MATCH (p:Person) RETURN p.title, size(keys(p)) ORDER BY p.id"))
+                    .isEqualTo("[[Anna,2],[%s,2]]", name);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void conflictOrMissingKeyChangesNeitherRowsNorSchema(Kind kind) {
+        ImportedGraph graph = create(kind);
+        graph.rows("MATCH (a:Person {id: 1}) SET a.name = 'Anna'");
+        String head = graph.head();
+        assertThat(graph.load(SYNC, FILE, "id,name,mail\n1,Anne,a\n").code())
+                .isEqualTo("merge_conflict");
+        assertThat(graph.load(SYNC, FILE, "number,name\n1,Ann\n").body()).contains("by `id`");
+        assertThat(graph.head()).isEqualTo(head);
+        assertThat(graph.query("CALL hedgerow.branches() YIELD name RETURN name"))
+                .isEqualTo("[[main]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void erasureCoversBaselinesAndNamesTheDataset(Kind kind) {
+        ImportedGraph graph = create(kind);
+        String secret = "Zq9xW7vK" + serial;
+        String rows = "1,%s,30 2,Bob,40".formatted(secret);
+        sync(graph, rows);
+        assertThat(FileSearch.filesWith(server.data(), secret)).isNotEmpty();
+        String key =
+                kind == Kind.OPEN
+                        ? graph.rows("MATCH (p {id: 1}) RETURN elementId(p)").at("/0/0").asString()
+                        : "1";
+        JsonNode erasure =
+                server.ended(
+                        graph.post(
+                                        "/erase",
+                                        Map.of(
+                                                "type",
+                                                kind == Kind.OPEN ? "Node" : "Person",
+                                                "key",
+                                                List.of(key)))
+                                .get("id")
+                                .asString());
+
+        assertThat(erasure.toString()).contains("succeeded", "dataset 'default'");
+        assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
+        sync(graph, rows);
+        assertThat(graph.query(ALL)).contains(secret);
+    }
+
+    @Test
+    void hardDropErasesTheValuesOfBaselines() {
+        ImportedGraph graph = create(Kind.TYPED);
+        sync(graph, "1,Hd5rT2pQ8,30");
+        assertThat(FileSearch.filesWith(server.data(), "Hd5rT2pQ8")).isNotEmpty();
+        changeSchema(graph, true, text -> text.replace("name: String", ""));
+        assertThat(FileSearch.filesWith(server.data(), "Hd5rT2pQ8")).isEmpty();
+        assertThat(sync(graph, "1,Ann,31").at("/written/counts/Person/updated").asInt())
+                .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void compositeReferenceIsRememberedAndReplaced(Kind kind) {
+        ImportedGraph graph = create(kind);
+        ok(
+                graph.load(
+                        Map.of(
+                                "files",
+                                Map.of(
+                                        "races.csv",
+                                        Map.of("key", List.of("season", "round")),
+                                        "laps.csv",
+                                        Map.of(
+                                                "columns",
+                                                Map.of(
+                                                        "season+round",
+                                                        Map.of("refersTo", "races"))))),
+                        "races.csv",
+                        "season,round,place\n2026,1,Spa\n2026,2,Monza\n2027,1,Baku\n",
+                        "laps.csv",
+                        "lap_id,season,round\nL1,2026,1\nL2,2026,1\n"));
+        ok(graph.load(Map.of(), "laps.csv", "lap_id,season,round\nL2,2027,1\n"));
+        assertThat(graph.query("MATCH (l:Lap)-->(r) RETURN r.place ORDER BY l.lap_id"))
+                .isEqualTo("[[Spa],[Baku]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void dumpKeepsDatasetsAndDeletingOneKeepsItsRows(Kind kind) {
+        ImportedGraph graph = create(kind);
+        sync(graph, "1,Ann,30 2,Bob,41 3,Cy,50");
+        graph.rows("MATCH (a:Person {id: 1}) SET a.age = 31");
+        var copy = new ImportedGraph(server, server.token(), "g" + serial++, "main");
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        copy.path("/dump"),
+                        server.get(graph.path("/dump")).body()));
+        sync(copy, "1,Ann,30 2,Bob,42");
+        ok(server.delete(copy.path("/datasets/default")));
+        assertThat(server.delete(copy.path("/datasets/default")).status()).isEqualTo(404);
+
+        assertThat(copy.load(SYNC, FILE, people("1,Ann,30")).code()).isEqualTo("merge_conflict");
+        sync(copy, "2,Bob,42 5,Eve,1");
+        sync(copy, "6,Fay,2");
+        assertThat(copy.query(ALL)).isEqualTo("[[Ann,31],[Bob,42],[Fay,2]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void syncKeepsWhatOtherTablesAndDatasetsNeed(Kind kind) {
+        ImportedGraph graph = create(kind);
+        ok(graph.load(Map.of(), "dogs.csv", "dog_id,person_id\nD1,1\nD2,1\nD3,3\nD4,1\nD5,1\n"));
+        ok(graph.load(Map.of(), "dogs.csv", "dog_id,person_id\nD5,9\n"));
+        ok(graph.load(Map.of("dataset", "crm"), FILE, "id,mail\n2,bob@example.com\n"));
+        sync(graph, "1,Ann,30");
+        assertThat(graph.query("MATCH (p:Person) RETURN p.id, COUNT { (p)--() } ORDER BY p.id"))
+                .isEqualTo("[[1,3],[2,0],[9,1]]");
+    }
+
+    @Test
+    void branchesDoNotPairUnequalParallelRelationships() {
+        ImportedGraph graph =
+                ImportedGraph.create(server, "g" + serial++, Kind.OPEN, "a.edgelist", "a b 1\n");
+        ok(graph.fork("b").load(SYNC, "a.edgelist", "a b 1\na b 2\na b 4\n"));
+        ok(graph.load(SYNC, "a.edgelist", "a b 4\na b 3\na b 1\n"));
+        graph.post("/merge", Map.of("from", "b"));
+        assertThat(graph.query("MATCH ()-[r]->() RETURN toInteger(r.weight) AS w ORDER BY w"))
+                .isEqualTo("[[1],[2],[3],[4]]");
+    }
+}
