@@ -216,7 +216,7 @@ await step("a relationship type and its property are added on a branch", async (
     await dialog.getByRole("button", { name: "Add" }).click();
     await page.locator("#type-Audits").getByText("Bool?").waitFor();
     assert.doesNotMatch((await api("GET", "/v1/graphs/supply/schema")).text, /Audits/);
-    await api("DELETE", "/v1/graphs/supply/branches/audits?force=true");
+    await api("DELETE", "/v1/graphs/supply/branches/audits");
 });
 
 await step("a schedule of a graph can be paused", async () => {

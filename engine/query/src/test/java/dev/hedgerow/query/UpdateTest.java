@@ -160,14 +160,14 @@ final class UpdateTest {
     void unknownNamesPointToTheSchema() {
         run("CREATE (:Person {id: 1})");
 
-        for (String write :
-                List.of(
-                        "CREATE (:Robot)",
-                        "CREATE (:Note {size: 1})",
-                        "MATCH (p:Person) SET p += {size: 1}",
-                        "MATCH (p:Person) SET p:Robot")) {
+        for (String write : List.of("CREATE (:Robot)", "MATCH (p:Person) SET p:Robot")) {
+
             assertThat(refusal(Failure.CYPHER_INVALID, write)).contains("hedgerow schema apply");
         }
+        assertThat(refusal(Failure.CYPHER_INVALID, "CREATE (:Note {size: 1})"))
+                .contains("hedgerow schema add-property GRAPH Note size I64");
+        assertThat(refusal(Failure.CYPHER_INVALID, "MATCH (p:Person) SET p += {size: 1}"))
+                .contains("hedgerow schema add-property GRAPH Person size I64");
     }
 
     /** Each line: a change, a query, and its result afterwards. */

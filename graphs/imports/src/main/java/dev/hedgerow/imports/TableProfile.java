@@ -6,6 +6,7 @@ import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.CompositeKey;
 import dev.hedgerow.imports.column.DecimalMark;
+import dev.hedgerow.imports.column.ImportResources;
 import dev.hedgerow.imports.column.ReferenceNames;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
@@ -261,8 +262,24 @@ final class TableProfile {
                 wanted.stream().filter(composites::containsKey).map(composites::get).toList();
         joined.forEach(each -> each.parts().forEach(part -> wanted.add(part.name())));
         Predicate<RowBatch> reader =
-                joined.isEmpty() ? consumer : batch -> consumer.test(withComposites(batch, joined));
+                joined.isEmpty() ? consumer : batch -> passJoined(batch, joined, consumer);
         return spools.stream().allMatch(spool -> spool.read(step, Optional.of(wanted), reader));
+    }
+
+    /** Each composite column copies its parts, which many can share, so it is charged itself. */
+    private static boolean passJoined(
+            RowBatch batch, List<ColumnProfile> joined, Predicate<RowBatch> consumer) {
+        long bytes =
+                joined.stream()
+                        .flatMap(each -> each.parts().stream())
+                        .mapToLong(part -> InputFile.ROW_COPIES * cells(batch, part.name()).bytes())
+                        .sum();
+        ImportResources.account().reserve(bytes);
+        try {
+            return consumer.test(withComposites(batch, joined));
+        } finally {
+            ImportResources.account().release(bytes);
+        }
     }
 
     private static RowBatch withComposites(RowBatch batch, List<ColumnProfile> joined) {
