@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -168,8 +169,12 @@ final class DatasetMapping implements StoredRows {
                 .map(table -> table.options().charAt(0));
     }
 
-    /** Converts tables, with the options and types of their earlier files. */
-    Proposal propose(List<InputFile> files, Path folder) {
+    /**
+     * Converts tables, with the options and types of their earlier files.
+     *
+     * @param isIncluded whether the caller has asked for a column of a file
+     */
+    Proposal propose(List<InputFile> files, BiPredicate<Path, String> isIncluded, Path folder) {
         if (isOpen ? choices.schema().isPresent() : !by.isEmpty()) {
             throw Call.invalid(
                     isOpen
@@ -181,7 +186,11 @@ final class DatasetMapping implements StoredRows {
         Optional<Schema> schema = isOpen ? declared(files) : given.or(() -> current);
         inputs =
                 files.stream()
-                        .map(file -> remembered(file, schema))
+                        .map(file ->
+                                remembered(
+                                        file,
+                                        schema,
+                                        column -> isIncluded.test(file.path(), column)))
                         .map(file -> isOpen ? keyed(file) : file)
                         .toList();
         var options =
@@ -252,7 +261,8 @@ final class DatasetMapping implements StoredRows {
         return Optional.<EntityType>empty().or(() -> schema.node(name)).or(() -> schema.edge(name));
     }
 
-    private InputFile remembered(InputFile file, Optional<Schema> schema) {
+    private InputFile remembered(
+            InputFile file, Optional<Schema> schema, Predicate<String> isIncluded) {
         Optional<Dataset.Table> table = tableOf(file.name());
         Optional<EntityType> type =
                 table.flatMap(each -> schema.flatMap(all -> type(all, each.name())))
@@ -261,8 +271,9 @@ final class DatasetMapping implements StoredRows {
         Optional<TableOptions> options =
                 table.filter(_ -> type.isPresent()).flatMap(TableOptions::of);
         missing = missing.or(() -> options.flatMap(TableOptions::missing));
-        return options.map(
-                        each -> each.applyTo(file, type.orElseThrow(), choices.nulls().isPresent()))
+        return options.map(each ->
+                        each.applyTo(
+                                file, type.orElseThrow(), choices.nulls().isPresent(), isIncluded))
                 .orElse(file);
     }
 

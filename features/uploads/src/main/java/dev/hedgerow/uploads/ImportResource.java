@@ -54,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -357,6 +358,13 @@ final class ImportResource {
             ImportFolder folder,
             InputFile.Progress progress) {
         body.files().orElse(Map.of()).forEach(ImportResource::checkArchive);
+        BiPredicate<Path, String> isIncluded =
+                (path, column) ->
+                        choiceFor(folder.nameOf(path), body.files().orElse(Map.of()))
+                                .flatMap(FileChoice::columns)
+                                .map(all -> all.get(column))
+                                .flatMap(Import.ColumnChoice::leftOut)
+                                .equals(Optional.of(false));
         Proposal proposal =
                 folder.propose(
                         (paths, rows) ->
@@ -364,6 +372,7 @@ final class ImportResource {
                                         paths.stream()
                                                 .map(path -> input(path, folder, body, progress))
                                                 .toList(),
+                                        isIncluded,
                                         rows),
                         mapping::converted);
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();

@@ -91,8 +91,10 @@ record TableOptions(
      * Fills in what the caller has not chosen. A column whose property was dropped is left out.
      *
      * @param statesNulls whether the caller has named the null words, perhaps none
+     * @param isIncluded whether the caller has asked for a column
      */
-    InputFile applyTo(InputFile file, EntityType type, boolean statesNulls) {
+    InputFile applyTo(
+            InputFile file, EntityType type, boolean statesNulls, Predicate<String> isIncluded) {
         InputFile.Dialect own = file.dialect();
         var dialect =
                 new InputFile.Dialect(
@@ -131,6 +133,7 @@ record TableOptions(
                 }
             }
         });
+        ignored.removeIf(isIncluded);
         return new InputFile(
                 file.path(),
                 targets,

@@ -23,6 +23,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
@@ -94,14 +95,20 @@ public final class Datasets implements AutoCloseable {
                 .toList();
     }
 
-    /** A typed table follows the renames of its type. Empty if that was dropped. */
+    /** A typed table follows the renames and key changes of its type. Empty if that was dropped. */
     Optional<Dataset.Table> table(Ref.NodeRef ref, Map<Integer, Object> values) {
         String stored = ref.key().string(2);
         Optional<String> name =
                 values.get(TYPE) instanceof Long number
                         ? rows.schema()
                                 .find(number.intValue())
-                                .or(() -> type(stored))
+                                .or(() ->
+                                        type(stored)
+                                                .filter(successor ->
+                                                        successor
+                                                                .shape()
+                                                                .conversions()
+                                                                .containsKey(RowDefinition.ROWS)))
                                 .map(Dataset::nameOf)
                         : Optional.of(stored);
         return name.map(each ->

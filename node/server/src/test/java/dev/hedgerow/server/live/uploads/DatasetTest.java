@@ -205,7 +205,11 @@ final class DatasetTest {
         JsonNode rest =
                 graph.post(
                         review + "/leave-out",
-                        Map.of("ids", List.of(bob.get("id")), "ifFrom", effect.get("fromCommit")));
+                        Map.of(
+                                "ids",
+                                List.of(bob.at("/view/id")),
+                                "ifFrom",
+                                effect.get("fromCommit")));
         graph.post(review + "/merge", Map.of("ifFrom", rest.get("commit")));
 
         assertThat(propose.get()).isEmpty();
@@ -334,6 +338,38 @@ final class DatasetTest {
         assertThat(FileSearch.filesWith(server.data(), secret)).isEmpty();
         sync(graph, rows);
         assertThat(graph.query(ALL)).contains(secret);
+    }
+
+    @Test
+    void droppedTypeReturnsWithAnotherKey() {
+        ImportedGraph graph = create(Kind.TYPED);
+        changeSchema(graph, false, _ -> "typed");
+        ok(
+                graph.load(
+                        Map.of("files", Map.of(FILE, Map.of("key", List.of("name")))),
+                        FILE,
+                        people("1,Ann,30")));
+        assertThat(graph.query(ALL)).isEqualTo("[[Ann,30]]");
+    }
+
+    @Test
+    void columnStaysLeftOutUntilItIsAskedFor() {
+        ImportedGraph graph = create(Kind.OPEN);
+        for (boolean leftOut : List.of(true, false)) {
+            ok(
+                    graph.load(
+                            Map.of(
+                                    "files",
+                                    Map.of(
+                                            FILE,
+                                            Map.of(
+                                                    "columns",
+                                                    Map.of("age", Map.of("leftOut", leftOut))))),
+                            FILE,
+                            people("1,Ann,31")));
+            sync(graph, "1,Ann,32");
+            assertThat(graph.query(ALL)).isEqualTo("[[Ann,%d]]", leftOut ? 30 : 32);
+        }
     }
 
     @Test
