@@ -38,6 +38,11 @@ public record Dataset(String name, List<Table> tables) {
             files = files.stream().distinct().sorted().toList();
         }
 
+        /** In an open graph, the label or relationship type of its rows. */
+        public String label() {
+            return isOfNodes || declaration.isEmpty() ? name : name.split(":", -1)[1];
+        }
+
         public Table withFiles(List<String> others) {
             return new Table(isOfNodes, name, key, others, declaration, options);
         }
@@ -63,10 +68,7 @@ public record Dataset(String name, List<Table> tables) {
         for (Dataset dataset : datasets) {
             for (Table table : dataset.tables()) {
                 if (table.isOfNodes() == ofNodes && table.key().size() == 1) {
-                    boolean isQualified = !ofNodes && !table.declaration().isEmpty();
-                    keys.putIfAbsent(
-                            isQualified ? table.name().split(":", -1)[1] : table.name(),
-                            table.key().getFirst());
+                    keys.putIfAbsent(table.label(), table.key().getFirst());
                 }
             }
         }

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.load.PeekingCursor;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -15,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
@@ -30,6 +32,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
@@ -61,6 +64,7 @@ public final class Baseline {
     private final boolean exists;
     private final boolean isInitial;
     private final Map<List<Integer>, UnaryOperator<byte[]>> converters = new HashMap<>();
+    private final Map<Integer, BiFunction<byte[], byte[], Imported>> initialRows = new HashMap<>();
 
     /** What {@link #move} has changed, which later reads must see. */
     private final TreeMap<byte[], Imported> moved = new TreeMap<>(Arrays::compareUnsigned);
@@ -173,9 +177,7 @@ public final class Baseline {
         return datasets.initial(name)
                 .layers()
                 .get(space -> space.row(ref))
-                .map(row ->
-                        new Imported(
-                                key, initialConverter(ref.type()).apply(row.value()), true, ""))
+                .map(row -> initialRows(rows.of(ref)).apply(key, row.value()))
                 .orElse(null);
     }
 
@@ -194,8 +196,35 @@ public final class Baseline {
                 hidden.get(TABLE) instanceof String table ? table : "");
     }
 
-    private UnaryOperator<byte[]> initialConverter(int type) {
-        return converter(datasets.initial(name).branch().schemaVersion(), type);
+    /** Converts the keys and stored rows of the first import, in which each label had one table. */
+    private BiFunction<byte[], byte[], Imported> initialRows(TypeRowCodec type) {
+        return initialRows.computeIfAbsent(
+                type.type().number(),
+                number -> {
+                    BranchSnapshot first = datasets.initial(name);
+                    UnaryOperator<byte[]> converter =
+                            converter(first.branch().schemaVersion(), number);
+                    var tables = new HashMap<String, String>();
+                    try (var then = new Datasets(datasets.context, first.layers(), rows)) {
+                        then.list().stream()
+                                .flatMap(dataset -> dataset.tables().stream())
+                                .filter(table ->
+                                        type.isOpen()
+                                                && !table.declaration().isEmpty()
+                                                && table.isOfNodes()
+                                                        == (type.type() instanceof NodeType))
+                                .forEach(table -> tables.put(table.label(), table.name()));
+                    }
+                    return (key, row) ->
+                            new Imported(
+                                    key,
+                                    converter.apply(row),
+                                    true,
+                                    tables.isEmpty()
+                                            ? ""
+                                            : Objects.requireNonNull(
+                                                    tables.get(RowParts.name(type, row))));
+                });
     }
 
     private UnaryOperator<byte[]> converter(int version, int number) {
@@ -228,10 +257,7 @@ public final class Baseline {
         }
         Iterator<Imported> initial =
                 isInitial
-                        ? scan(
-                                datasets.initial(name).layers(),
-                                type,
-                                initialConverter(type.number()))
+                        ? scan(datasets.initial(name).layers(), type, initialRows(rows.of(type)))
                         : Collections.emptyIterator();
         Iterator<Imported> stored =
                 StreamSupport.stream(
@@ -252,22 +278,21 @@ public final class Baseline {
     }
 
     private static Iterator<Imported> scan(
-            BranchOverlay state, EntityType type, UnaryOperator<byte[]> converter) {
+            BranchOverlay state, EntityType type, BiFunction<byte[], byte[], Imported> converter) {
         var prefix = Key.wrap(LoadedType.sortPrefix(type));
         return StreamSupport.stream(state.scan(space -> space.rows(type)).spliterator(), false)
                 .map(row ->
-                        new Imported(
+                        converter.apply(
                                 prefix.with(row.key(), GraphKeys.BRANCH_DEPTH + 2).bytes(),
-                                converter.apply(row.value()),
-                                true,
-                                ""))
+                                row.value()))
                 .iterator();
     }
 
     /** The full outer join of a type's imported rows with those of the branch, in key order. */
     void join(EntityType type, Pairs pairs) {
         Iterator<Imported> all = scan(type);
-        Iterator<Imported> branch = scan(datasets.state, type, UnaryOperator.identity());
+        Iterator<Imported> branch =
+                scan(datasets.state, type, (key, row) -> new Imported(key, row, false, ""));
         Imported imported = next(all);
         Imported stored = next(branch);
         while (imported != null || stored != null) {

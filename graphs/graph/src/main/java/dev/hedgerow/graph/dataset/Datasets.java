@@ -29,7 +29,6 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -270,7 +269,8 @@ public final class Datasets implements AutoCloseable {
                                     var parts = new LinkedHashMap<Object, Object>();
                                     if (stored != null
                                             && (imported == null
-                                                    || !Arrays.equals(stored, imported.values()))) {
+                                                    || !RowParts.areEqual(
+                                                            type, stored, imported.values()))) {
                                         parts.putAll(RowParts.of(type, type.decode(stored)));
                                     }
                                     Map<Integer, Object> values =

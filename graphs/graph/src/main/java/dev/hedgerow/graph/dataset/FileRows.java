@@ -2,6 +2,7 @@ package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.Violations;
 import java.util.Iterator;
 import java.util.Map;
@@ -17,6 +18,14 @@ sealed interface FileRows extends AutoCloseable permits StoredFileRows, OpenFile
 
     /** All rows, ordered by {@link LoadedRow#key(Ref)}. They can be read once. */
     Iterator<KeyedBytes> sorted();
+
+    /**
+     * In place of {@link #sorted} for an empty graph, which needs no merge: the records of {@link
+     * LoadedRow}.
+     *
+     * @param counts receives each row of an open graph's tables or graph files
+     */
+    Iterator<KeyedBytes> inserted(PlannedRows hidden, Counts.Tally counts);
 
     /** Decodes a record of {@link #sorted}, for the row that has its key. */
     FileRow row(KeyedBytes record, MergedRow target);

@@ -24,11 +24,9 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.kernel.ResourceAccount;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
@@ -403,20 +401,9 @@ final class ImportMerge implements AutoCloseable {
                         : row.withIdentity(
                                 completed(row, result),
                                 identity -> OpenRow.incarnated(identity, incarnation));
-        byte[] encoded = type.encode(values);
-        // The values are valid, but the row can lack a required one, or be too large.
-        if ((encoded.length > JoinedRows.UNCHECKED_BYTES
-                        || type.type().properties().stream()
-                                .anyMatch(each ->
-                                        !each.nullable() && !values.containsKey(each.number())))
-                && type.check()
-                                .checkTyped(
-                                        new HashMap<>(values),
-                                        locations.decode(row.location()),
-                                        RowCheck.Mode.WHOLE)
-                        instanceof RowCheck.Refused(List<Violation> all)) {
-            all.forEach(files.violations()::add);
-        }
+        byte[] encoded =
+                JoinedRows.encode(
+                        type, values, () -> locations.decode(row.location()), files.violations());
         out.set(row.key, encoded, row.location());
     }
 

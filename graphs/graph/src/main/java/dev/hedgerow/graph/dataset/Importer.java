@@ -32,7 +32,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -84,11 +83,9 @@ public final class Importer {
             return new ImportRequest.Imported(
                     new LoadRequest.Preview(
                             written.head(),
-                            plan.counts
-                                    .filter(_ ->
-                                            !(request.files().format()
-                                                    instanceof ImportRequest.Format.Stored))
-                                    .orElseGet(written::counts),
+                            request.files().format() instanceof ImportRequest.Format.Stored
+                                    ? written.counts()
+                                    : plan.counts,
                             written.changes()),
                     plan.keptEdits,
                     plan.overwrittenEdits,
@@ -216,8 +213,12 @@ public final class Importer {
         private final String name;
         private @Nullable FileRows files;
 
-        /** Empty if the files are loaded without a merge, and their commit becomes the baseline. */
-        private Optional<Counts> counts = Optional.empty();
+        /**
+         * Present if the files are loaded without a merge, and their commit becomes the baseline.
+         */
+        private Optional<Iterator<KeyedBytes>> inserted = Optional.empty();
+
+        private Counts counts = Counts.NONE;
 
         private long keptEdits;
         private long overwrittenEdits;
@@ -252,19 +253,18 @@ public final class Importer {
                                     request.files().format(), datasets, baseline, locations, out);
             files = rows;
             read(rows);
-            if (rows instanceof StoredFileRows plain) {
+            if (rows instanceof StoredFileRows) {
                 requireValid(rows);
-                if (all.isEmpty()
-                        && rowsRead >= INITIAL_ROWS_MIN
-                        && request.resolutions().isEmpty()
-                        && isNewGraph(branch, datasets.rows)) {
-                    isInitial = true;
-                    counts = Optional.empty();
-                    datasets.write(mapping, true, out);
-                    plain.include(out);
-                    return;
-                }
             }
+            if (all.isEmpty() && canBeInitial(mapping) && isNewGraph(branch, datasets.rows)) {
+                isInitial = true;
+                datasets.write(mapping, true, out);
+                var tally = new Counts.Tally();
+                inserted = Optional.of(rows.inserted(out, tally));
+                counts = tally.counts();
+                return;
+            }
+            inserted = Optional.empty();
             isInitial = baseline.isInitial();
             merge(branch, datasets, rows);
             // Equal rows under another file name need no commit.
@@ -302,6 +302,19 @@ public final class Importer {
                                 .formatted(name));
             }
             return new Dataset(name, List.copyOf(tables.values()));
+        }
+
+        /** A row of an initial baseline must show its table by its label. */
+        private boolean canBeInitial(Dataset mapping) {
+            var labels = new HashSet<List<Object>>();
+            return rowsRead >= INITIAL_ROWS_MIN
+                    && request.resolutions().isEmpty()
+                    && mapping.tables().stream()
+                            .allMatch(table ->
+                                    (table.declaration().isEmpty()
+                                                    || table.name().split(":", -1).length <= 3)
+                                            && labels.add(
+                                                    List.of(table.isOfNodes(), table.label())));
         }
 
         private boolean isNewGraph(BranchSnapshot branch, RowMapper rows) {
@@ -344,7 +357,7 @@ public final class Importer {
                     compared = done;
                     written(0);
                 });
-                counts = Optional.of(merge.counts());
+                counts = merge.counts();
                 keptEdits = merge.keptEdits();
                 overwrittenEdits = merge.overwrittenEdits();
             }
@@ -362,19 +375,19 @@ public final class Importer {
         }
 
         void markFirstImport(Transaction tx) {
-            if (counts.isEmpty()) {
+            if (inserted.isPresent()) {
                 tx.put(GraphKeys.firstImport(context.id()), Tuple.of(true));
             }
         }
 
         @Override
         public boolean prepare(BranchSnapshot branch) {
-            return super.prepare(branch) || counts.isEmpty();
+            return super.prepare(branch) || inserted.isPresent();
         }
 
         @Override
         public Iterator<KeyedBytes> sorted() {
-            return counts.isEmpty() ? Objects.requireNonNull(files).sorted() : super.sorted();
+            return inserted.orElseGet(super::sorted);
         }
 
         @Override

@@ -67,11 +67,17 @@ final class MergedRow {
         return imported != null && imported.isOwned();
     }
 
+    private boolean isUnedited() {
+        return stored != null
+                && imported != null
+                && RowParts.areEqual(type.rows(), stored, imported.values());
+    }
+
     /** Whether all three versions are surely equal, as they are for most rows. */
     boolean isUnchanged() {
         return imported != null
                 && files.size() == 1
-                && Arrays.equals(stored, imported.values())
+                && isUnedited()
                 && files.getFirst().table().equals(imported.table())
                 && files.getFirst().isStoredAs(imported.values());
     }
@@ -100,10 +106,7 @@ final class MergedRow {
 
     @Nullable Map<Integer, Object> base() {
         if (base == null && imported != null) {
-            base =
-                    Arrays.equals(stored, imported.values())
-                            ? ours()
-                            : aligned(type.rows().decode(imported.values()));
+            base = isUnedited() ? ours() : aligned(type.rows().decode(imported.values()));
         }
         return base;
     }
@@ -144,7 +147,7 @@ final class MergedRow {
      */
     @Nullable Map<Integer, Object> widened(
             @Nullable Map<Integer, Object> row, Map<Integer, Object> theirs) {
-        if (row == null || table().isEmpty()) {
+        if (row == null || imported == null || table().isEmpty()) {
             return row;
         }
         Map<?, Object> base = parts(base());

@@ -4,11 +4,15 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
+import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.load.JoinedRows;
 import dev.hedgerow.graph.load.LoadViolations;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.Loader;
@@ -87,6 +91,7 @@ final class OpenFileRows implements FileRows {
     private final Map<String, List<String>> nodeKeys = new HashMap<>();
     private final Map<String, Set<List<String>>> typeKeys = new HashMap<>();
     private final List<Shape> shapes = new ArrayList<>();
+    private final List<List<String>> identities = new ArrayList<>();
     private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
     private final List<ExternalSorter> sorters = new ArrayList<>();
     private final ExternalSorter byHandle;
@@ -203,6 +208,7 @@ final class OpenFileRows implements FileRows {
                                         .formatted(SHAPES_MAX));
                     }
                     shapes.add(shape);
+                    identities.add(OpenRow.identity(List.of(shape.name()), shape.key()));
                     return shapes.size() - 1;
                 });
     }
@@ -450,6 +456,40 @@ final class OpenFileRows implements FileRows {
     @Override
     public Iterator<KeyedBytes> sorted() {
         ExternalSorter result = newSorter();
+        join((row, entity, ref) ->
+                result.add(
+                        LoadedRow.key(ref),
+                        row.with(
+                                datasets.rows.encode(
+                                        ref, entity.values(ref instanceof Ref.NodeRef)))));
+        return result.sorted();
+    }
+
+    @Override
+    public Iterator<KeyedBytes> inserted(PlannedRows hidden, Counts.Tally counts) {
+        ExternalSorter result = newSorter();
+        hidden.sorted().forEachRemaining(row -> result.add(row.key(), row.value()));
+        join((row, entity, ref) -> {
+            byte[] stored =
+                    JoinedRows.encode(
+                            datasets.rows.of(ref),
+                            entity.values(ref instanceof Ref.NodeRef),
+                            () -> locations.decode(row.location()),
+                            violations);
+            result.add(
+                    LoadedRow.key(ref),
+                    LoadedRow.value(RowOperation.INSERT, row.location(), false, false, stored));
+            counts.add(JoinedRows.countedAs(entity), Change.Kind.INSERTED);
+        });
+        return result.sorted();
+    }
+
+    /** Receives each row of the files with its id. */
+    private interface Sink {
+        void add(Mention row, OpenRow entity, Ref ref);
+    }
+
+    private void join(Sink result) {
         ExternalSorter found = newSorter();
         var movedNodes = new HashMap<Tuple, Tuple>();
         BiConsumer<Ref, Ref> move = (from, to) -> baseline.move(from, to, out);
@@ -506,7 +546,6 @@ final class OpenFileRows implements FileRows {
         if (!violations.isEmpty()) {
             var _ = violations.rejected().orThrow();
         }
-        return result.sorted();
     }
 
     private Optional<UUID> find(StoredEntities stored, byte[] key, Mention row) {
@@ -567,9 +606,7 @@ final class OpenFileRows implements FileRows {
     }
 
     private void joinNodes(
-            BiFunction<byte[], Mention, Optional<UUID>> stored,
-            ExternalSorter found,
-            ExternalSorter result) {
+            BiFunction<byte[], Mention, Optional<UUID>> stored, ExternalSorter found, Sink result) {
         byte[] handle = NOTHING;
         Optional<UUID> id = Optional.empty();
         for (Iterator<KeyedBytes> sorted = byHandle.sorted(); sorted.hasNext(); ) {
@@ -583,9 +620,7 @@ final class OpenFileRows implements FileRows {
             if (row.end() == NODE) {
                 OpenRow node = entity(row, id, List.of());
                 id = Optional.of(node.id());
-                result.add(
-                        LoadedRow.key(created.ref(node, List.of())),
-                        row.with(nodes.encode(node.values(true))));
+                result.add(row, node, created.ref(node, List.of()));
             } else if (id.isPresent()) {
                 found.add(
                         Tuple.of(row.end(), id.get()).encode(),
@@ -607,7 +642,7 @@ final class OpenFileRows implements FileRows {
                 ? new OpenRow(id.get(), shape.labels(), List.of(), properties)
                 : created.create(
                         shape.labels(),
-                        OpenRow.identity(List.of(shape.name()), shape.key()),
+                        identities.get(row.shape()),
                         properties,
                         nodeIds,
                         _ -> false);
@@ -643,8 +678,7 @@ final class OpenFileRows implements FileRows {
         return paired;
     }
 
-    private void joinRelationships(
-            PeekingCursor sorted, StoredEntities stored, ExternalSorter result) {
+    private void joinRelationships(PeekingCursor sorted, StoredEntities stored, Sink result) {
         for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
             Tuple key = Tuple.decode(first.key());
             List<UUID> nodeIds = List.of(id(key.tuple(1), 0), id(key.tuple(1), 1));
@@ -673,11 +707,10 @@ final class OpenFileRows implements FileRows {
                                         nodeIds,
                                         attempts,
                                         ref ->
-                                                datasets.state.has(ref)
-                                                        || baseline.get(ref) != null);
-                result.add(
-                        LoadedRow.key(created.ref(edge, nodeIds)),
-                        row.with(relationships.encode(edge.values(false))));
+                                                !stored.isEmpty()
+                                                        && (datasets.state.has(ref)
+                                                                || baseline.get(ref) != null));
+                result.add(row, edge, created.ref(edge, nodeIds));
             }
         }
     }
@@ -707,7 +740,7 @@ final class OpenFileRows implements FileRows {
 
         @Override
         public boolean isStoredAs(byte[] row) {
-            return Arrays.equals(mention.content(), row);
+            return RowParts.areEqual(target.type.rows(), mention.content(), row);
         }
 
         @Override

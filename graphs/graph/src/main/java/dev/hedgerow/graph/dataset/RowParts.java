@@ -4,7 +4,10 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Values;
+import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The values of a row that merge independently: properties, and the labels of an open graph. */
 final class RowParts {
+    private static final byte[] IDENTITY = Tuple.of(OpenRow.IDENTITY).encode();
+
     private RowParts() {}
 
     private record Label(String name) {}
@@ -59,5 +64,45 @@ final class RowParts {
         parts.addAll(other.keySet());
         parts.removeIf(part -> Objects.equals(one.get(part), other.get(part)));
         return parts;
+    }
+
+    /**
+     * Whether two stored rows surely have the same parts, without decoding them. An open graph's
+     * row is the pairs of number and value for its id, labels, optional identity and properties.
+     */
+    static boolean areEqual(TypeRowCodec type, byte[] one, byte[] other) {
+        if (Arrays.equals(one, other) || !type.isOpen()) {
+            return Arrays.equals(one, other);
+        }
+        int end = afterPair(one, afterPair(one, 1));
+        return end < other.length
+                && Arrays.equals(one, 0, end, other, 0, end)
+                && Arrays.equals(
+                        one,
+                        properties(one, end),
+                        one.length,
+                        other,
+                        properties(other, end),
+                        other.length);
+    }
+
+    private static int afterPair(byte[] row, int at) {
+        return Tuple.end(row, Tuple.end(row, at));
+    }
+
+    private static int properties(byte[] row, int at) {
+        return Arrays.equals(row, at, at + IDENTITY.length, IDENTITY, 0, IDENTITY.length)
+                ? afterPair(row, at)
+                : at;
+    }
+
+    /** The first label, or the type, in a stored row of an open graph. */
+    static String name(TypeRowCodec type, byte[] row) {
+        int at = Tuple.end(row, afterPair(row, 1));
+        return OpenRow.names(
+                        Values.decode(
+                                type.type().shape().property(OpenRow.LABELS).type(),
+                                Arrays.copyOfRange(row, at, Tuple.end(row, at))))
+                .getFirst();
     }
 }

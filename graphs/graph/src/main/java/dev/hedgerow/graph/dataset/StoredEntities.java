@@ -73,7 +73,8 @@ final class StoredEntities implements AutoCloseable {
                     known.forEach(
                             each -> add(each, stored == null ? Rank.DELETED : Rank.IMPORTED, key));
                     if (stored != null
-                            && (imported == null || !Arrays.equals(stored, imported.values()))) {
+                            && (imported == null
+                                    || !RowParts.areEqual(type, stored, imported.values()))) {
                         for (Tuple each : keys.apply(key, OpenRow.of(type.decode(stored)))) {
                             if (imported == null || (each.bool(0) && !known.contains(each))) {
                                 add(each, imported == null ? Rank.FOREIGN : Rank.REKEYED, key);
@@ -109,6 +110,10 @@ final class StoredEntities implements AutoCloseable {
             }
         }
         return List.of();
+    }
+
+    boolean isEmpty() {
+        return sorter.count() == 0;
     }
 
     /** Finds the moves among the remaining keys. */

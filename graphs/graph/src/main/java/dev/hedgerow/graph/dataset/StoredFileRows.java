@@ -4,6 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.BatchEncoder;
 import dev.hedgerow.graph.load.LoadedRow;
@@ -117,9 +118,10 @@ final class StoredFileRows implements FileRows {
         return validator.violations();
     }
 
-    /** Adds the hidden rows of a first import, which is loaded without a merge. */
-    void include(PlannedRows hidden) {
+    @Override
+    public Iterator<KeyedBytes> inserted(PlannedRows hidden, Counts.Tally counts) {
         hidden.sorted().forEachRemaining(row -> sorter.add(row.key(), row.value()));
+        return sorted();
     }
 
     @Override

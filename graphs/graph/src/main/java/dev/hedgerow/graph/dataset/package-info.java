@@ -20,8 +20,9 @@
  *   <li>{@link Importer} commits these and the mapping as one load, which checks all constraints.
  * </ol>
  *
- * <p>Steps 1 and 2 hold no lock. If the branch gets a commit meanwhile they are repeated, the third
- * time under the lock of a bulk load. A crash before the commit changes nothing.
+ * <p>Steps 1 and 2 hold no lock. If the branch gets a commit meanwhile they are repeated, at most
+ * twice, and the last time under the lock of a bulk load. A crash before the commit changes
+ * nothing.
  *
  * <h2>Limits</h2>
  *

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public final class JoinedRows implements AutoCloseable {
     /**
      * The validator estimates a row at up to four times its size, so a smaller one is surely valid.
      */
-    public static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
+    private static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
 
     /** The location of what a sync deletes. */
     static final byte[] SYNC = SourceLocations.encode("sync");
@@ -147,20 +148,36 @@ public final class JoinedRows implements AutoCloseable {
 
     private void put(Change.Kind kind, OpenRow row, List<UUID> ends, byte[] location) {
         TypeRowCodec codec = ends.isEmpty() ? nodes : relationships;
-        Map<Integer, Object> values = row.values(ends.isEmpty());
-        byte[] stored = codec.encode(values);
-        if (stored.length > UNCHECKED_BYTES
-                && codec.check()
-                                .checkTyped(
-                                        new HashMap<>(values), text(location), RowCheck.Mode.WHOLE)
-                        instanceof RowCheck.Refused(List<Violation> all)) {
-            all.forEach(violations::add);
-        }
+        byte[] stored = encode(codec, row.values(ends.isEmpty()), () -> text(location), violations);
         RowOperation op = kind == Change.Kind.INSERTED ? RowOperation.INSERT : RowOperation.UPSERT;
         rows.add(
                 LoadedRow.key(created.ref(row, ends)),
                 LoadedRow.value(op, location, false, false, stored));
         count(row, kind);
+    }
+
+    /** Encodes a row of valid values, which can still be too large or lack a required one. */
+    public static byte[] encode(
+            TypeRowCodec type,
+            Map<Integer, Object> values,
+            Supplier<String> location,
+            Violations violations) {
+        byte[] stored = type.encode(values);
+        boolean isDoubtful =
+                stored.length > UNCHECKED_BYTES
+                        || (!type.isOpen()
+                                && type.type().properties().stream()
+                                        .anyMatch(each ->
+                                                !each.nullable()
+                                                        && !values.containsKey(each.number())));
+        if (isDoubtful
+                && type.check()
+                                .checkTyped(
+                                        new HashMap<>(values), location.get(), RowCheck.Mode.WHOLE)
+                        instanceof RowCheck.Refused(List<Violation> all)) {
+            all.forEach(violations::add);
+        }
+        return stored;
     }
 
     /** The writer counts it, as it does the relationships that go with a node. */

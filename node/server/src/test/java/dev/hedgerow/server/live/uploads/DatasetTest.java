@@ -274,7 +274,11 @@ final class DatasetTest {
                                 edit.apply(server.get(graph.path("/schema")).text("text")),
                                 "allowDataLoss",
                                 erases));
-        assertThat(server.ended(plan.at("/operation/id").asString()).get("state").asString())
+        JsonNode ended = server.ended(plan.at("/operation/id").asString());
+        assertThat(
+                        (erases ? server.ended(ended.findValue("erasure").asString()) : ended)
+                                .get("state")
+                                .asString())
                 .isEqualTo("succeeded");
     }
 
@@ -319,7 +323,7 @@ final class DatasetTest {
         sync(graph, rows);
         assertThat(FileSearch.filesWith(server.data(), secret)).isNotEmpty();
         String key =
-                kind == Kind.OPEN
+                kind.isOpen()
                         ? graph.rows("MATCH (p {id: 1}) RETURN elementId(p)").at("/0/0").asString()
                         : "1";
         JsonNode erasure =
@@ -328,7 +332,7 @@ final class DatasetTest {
                                         "/erase",
                                         Map.of(
                                                 "type",
-                                                kind == Kind.OPEN ? "Node" : "Person",
+                                                kind.isOpen() ? "Node" : "Person",
                                                 "key",
                                                 List.of(key)))
                                 .get("id")

@@ -23,26 +23,30 @@ record ImportedGraph(LiveServer server, String token, String name, String branch
     enum Kind {
         TYPED,
         TYPED_LARGE,
-        OPEN
+        OPEN,
+        OPEN_LARGE;
+
+        boolean isOpen() {
+            return this == OPEN || this == OPEN_LARGE;
+        }
     }
 
     static ImportedGraph create(LiveServer server, String name, Kind kind, String... files) {
         var graph = new ImportedGraph(server, server.token(), name, "main");
-        if (kind == Kind.OPEN) {
+        String[] all =
+                Stream.concat(
+                                Stream.of(files),
+                                kind == Kind.TYPED || kind == Kind.OPEN
+                                        ? Stream.empty()
+                                        : Stream.of("pads.csv", PADDING))
+                        .toArray(String[]::new);
+        if (kind.isOpen()) {
             ok(server.post("/v1/graphs", Map.of("name", name)));
-            ok(graph.load(Map.of(), files));
-        } else {
-            ok(
-                    graph.run(
-                            Map.of(),
-                            Map.of("graph", name, "create", true),
-                            Stream.concat(
-                                            Stream.of(files),
-                                            kind == Kind.TYPED
-                                                    ? Stream.empty()
-                                                    : Stream.of("pads.csv", PADDING))
-                                    .toArray(String[]::new)));
         }
+        ok(
+                kind.isOpen()
+                        ? graph.load(Map.of(), all)
+                        : graph.run(Map.of(), Map.of("graph", name, "create", true), all));
         return graph;
     }
 
