@@ -47,6 +47,7 @@ import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.command.UseCommands;
 import dev.hedgerow.cli.demo.DemoCommand;
 import dev.hedgerow.cli.export.ExportCommand;
+import dev.hedgerow.cli.imports.DatasetCommands;
 import dev.hedgerow.cli.imports.ImportCommand;
 import dev.hedgerow.cli.imports.SourceCommands;
 import dev.hedgerow.cli.query.SearchCommand;
@@ -120,6 +121,7 @@ final class CommandTree {
             case "completion" -> new CompletionCommands(session, root);
             case "config", "up" -> new LauncherCommands();
             case "console" -> new ConsoleCommand(session);
+            case "dataset" -> new DatasetCommands();
             case "demo" -> new DemoCommand(session.terminal(), session.environment(), options);
             case "export" -> new ExportCommand(session);
             case "diff", "load", "log", "mutate", "show", "update" -> new RowCommands(session);

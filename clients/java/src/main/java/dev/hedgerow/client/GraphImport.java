@@ -8,7 +8,6 @@ import dev.hedgerow.api.ImportEndpoints.OfImport;
 import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
 import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Failure;
@@ -186,8 +185,11 @@ public final class GraphImport implements AutoCloseable {
                 this::proposeAgain);
     }
 
-    /** Loads the rows of the proposal, or previews that. */
-    public WriteResult load(Import.LoadImport load) {
+    /**
+     * Loads the rows of the proposal, or previews that. After a failure with {@link
+     * ClientException#conflicts}, call it again with a policy or with resolutions.
+     */
+    public Import.LoadedImport load(Import.LoadImport load) {
         if (load.on().isPresent()) {
             routes.addLast(Optional.of(load.graph()));
         }
@@ -195,11 +197,10 @@ public final class GraphImport implements AutoCloseable {
         return persistently(
                 () ->
                         LongRunningCall.await(
-                                        transport,
-                                        transport.request(ImportEndpoints.LOAD_IMPORT, request),
-                                        Import.LoadedImport.class,
-                                        listener::working)
-                                .written(),
+                                transport,
+                                transport.request(ImportEndpoints.LOAD_IMPORT, request),
+                                Import.LoadedImport.class,
+                                listener::working),
                 this::proposeAgain);
     }
 

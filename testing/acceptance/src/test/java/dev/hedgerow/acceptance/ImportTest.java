@@ -78,9 +78,11 @@ class ImportTest {
 
         write("customers.csv", "customer_id,name,visits,vip", "C1,Anna,3,yes", "C2,Bob,4,no");
         write("orders.csv", "order_id,customer_id,total", "1,C2,1.50", "2,C2,2.50");
+        assertThat(run("import", "shop", "customers.csv", "orders.csv").out())
+                .contains("add Customer.vip: Bool?", "name: \"Ann\" → \"Anna\"");
         Result changed = run("import", "shop", "customers.csv", "orders.csv", "--yes");
         assertThat(changed.code()).as(changed.err()).isZero();
-        assertThat(changed.out()).contains("add Customer.vip: Bool?", "name: \"Ann\" → \"Anna\"");
+        assertThat(changed.out()).contains("add Customer.vip: Bool?", "2 Customer updated");
         assertThat(rows(REFERENCES)).hasToString("[[1, C2], [2, C2], [3, C9]]");
 
         Result synced = run("import", "shop", "customers.csv", "orders.csv", "--sync", "--yes");
@@ -119,7 +121,7 @@ class ImportTest {
         Result refused = run("import", "events", "events-02.csv", "--yes");
 
         assertThat(refused.code()).isNotZero();
-        assertThat(refused.err()).contains("give the file a new name");
+        assertThat(refused.err()).contains("--key", "--sync --overwrite");
     }
 
     @Test
@@ -134,9 +136,11 @@ class ImportTest {
         assertThat(refused.code()).isNotZero();
         assertThat(refused.err()).contains("1.605", "--decimal-mark");
         assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "comma", "--yes").out())
-                .contains("→ 1605.00");
+                .contains("1 Price updated");
+        assertThat(run("query", "fuel", "MATCH (p) RETURN p.price").out()).contains("1605.00");
         assertThat(run("import", "fuel", "prices.csv", "--decimal-mark", "point", "--yes").out())
-                .contains("convert Price.price: Decimal(19,3)", "→ 1.605");
+                .contains("convert Price.price: Decimal(19,3)");
+        assertThat(run("query", "fuel", "MATCH (p) RETURN p.price").out()).contains("1.605");
     }
 
     @Test
@@ -184,10 +188,11 @@ class ImportTest {
                 .contains("1 10.00 100 0 1", "2 20.50 007 10 1", "A17 1.00 B 0 0");
         write(
                 "more.pg",
-                Files.readString(folder.resolve("stock.pg"))
+                run("schema", "show", "stock")
+                        .out()
                         .replace("code: String", "code: String  note: String?"));
         assertThat(run("schema", "apply", "stock", "more.pg", "--yes").code()).isZero();
-        assertThat(run("import", "stock", "parts.csv", "--yes").err())
-                .contains("it would drop Part.note");
+        assertThat(run("import", "stock", "parts.csv", "--yes").out()).contains("nothing changes");
+        assertThat(run("schema", "show", "stock").out()).contains("note: String?");
     }
 }

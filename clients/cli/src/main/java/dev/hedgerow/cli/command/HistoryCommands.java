@@ -2,6 +2,7 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.session.Conflicts;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
@@ -205,7 +206,7 @@ public final class HistoryCommands {
                 new History.Pick(
                         commit,
                         Optional.of(graphAddress.branch()),
-                        Optional.ofNullable(options.resolve).map(MergeCommands::parsed),
+                        Optional.ofNullable(options.resolve).map(Conflicts::parsed),
                         options.take,
                         options.ifHead,
                         options.message);
@@ -236,7 +237,7 @@ public final class HistoryCommands {
                             pick,
                             MergeCommands.shown(bar, reverts ? "reverting" : "repeating"));
         } catch (ClientException e) {
-            merges.printConflicts(e);
+            Conflicts.print(session, e);
             throw e;
         }
         return session.answer(

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.session.Conflicts;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
@@ -15,7 +16,6 @@ import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,14 +26,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code merge}, and the output of conflicts and previews that others share. */
+/** The command {@code merge}, and the output of previews that others share. */
 @Command
 public final class MergeCommands {
     /** Rows that a preview lists. */
     private static final int SHOWN_CHANGES = 20;
-
-    private static final String DUPLICATE = "duplicate";
-    static final String COLLISION = "id-collision";
 
     private final Session session;
 
@@ -81,7 +78,8 @@ public final class MergeCommands {
             }
             return session.answer(calls.previewMerge(from, into), this::print);
         }
-        List<History.Resolution> resolutions = resolve == null ? List.of() : parsed(resolve);
+        List<History.Resolution> resolutions =
+                resolve == null ? List.of() : Conflicts.parsed(resolve);
         try {
             WriteResult writeResult =
                     merged(
@@ -97,7 +95,7 @@ public final class MergeCommands {
                                     reason));
             return session.answer(writeResult, w -> printMerged(from, into, w));
         } catch (ClientException e) {
-            printConflicts(e);
+            Conflicts.print(session, e);
             throw e;
         }
     }
@@ -107,43 +105,6 @@ public final class MergeCommands {
                 "Merged %s into %s of %s at %s: %s"
                         .formatted(
                                 from, into, merge.graph(), merge.commit(), rows(merge.counts())));
-    }
-
-    /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
-    void printConflicts(ClientException refusal) {
-        if (!session.json() && !refusal.conflicts().isEmpty()) {
-            conflicts(refusal.conflicts()).print(session.terminal(), "  ");
-            refusal.conflicts().stream()
-                    .filter(each -> !List.of(DUPLICATE, COLLISION).contains(each.kind()))
-                    .findFirst()
-                    .ifPresent(first ->
-                            session.print(
-                                    "Resolve one with --resolve '%s=theirs'%s, or all with --take theirs"
-                                            .formatted(
-                                                    address(first),
-                                                    first.caption().isPresent()
-                                                                    && !first.property().isEmpty()
-                                                            ? ", those of a label with --resolve ':LABEL.%s=theirs'"
-                                                                    .formatted(first.property())
-                                                            : "")));
-            if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
-                session.print(
-                        "Make one node of each duplicate with 'hedgerow branch unify', then merge again");
-            }
-            refusal.conflicts().stream()
-                    .filter(each -> each.kind().equals(COLLISION))
-                    .findFirst()
-                    .ifPresent(first ->
-                            session.print(
-                                    "%s, with --resolve '%s=theirs'"
-                                            .formatted(first.problem(), address(first))));
-        }
-    }
-
-    static String address(History.Conflict conflict) {
-        return conflict.property().isEmpty()
-                ? conflict.entity()
-                : conflict.entity() + "." + conflict.property();
     }
 
     private WriteResult merged(GraphClient calls, History.Merge merge) {
@@ -161,30 +122,6 @@ public final class MergeCommands {
                         progress.done(),
                         progress.total().orElse(0L),
                         TextFormat.count(progress.done()) + " " + progress.unit());
-    }
-
-    static List<History.Resolution> parsed(List<String> texts) {
-        List<History.Resolution> resolutions = new ArrayList<>();
-        for (String text : texts) {
-            int equals = text.lastIndexOf('=');
-            if (equals < 1) {
-                throw UsageErrors.of(
-                        "'%s' is not a resolution: expected ENTITY.PROPERTY=ours".formatted(text));
-            }
-            String what = text.substring(0, equals);
-            // a key can contain dots, and ends with a bracket
-            int dot = what.indexOf('.', what.lastIndexOf(']') + 1);
-            String entity = dot < 0 ? what : what.substring(0, dot);
-            String property = dot < 0 ? null : what.substring(dot + 1);
-            String side = text.substring(equals + 1);
-            resolutions.add(
-                    new History.Resolution(
-                            entity,
-                            Optional.ofNullable(property),
-                            Optional.of(side),
-                            Optional.empty()));
-        }
-        return resolutions;
     }
 
     /** A merge may change the schema alone. */
@@ -217,7 +154,7 @@ public final class MergeCommands {
         preview.schema().forEach(step -> session.print("  schema: " + step));
         changes.run();
         if (!preview.conflicts().isEmpty()) {
-            conflicts(preview.conflicts()).print(session.terminal(), "  ");
+            Conflicts.table(preview.conflicts()).print(session.terminal(), "  ");
             preview.conflicts().stream()
                     .filter(each -> each.property().isEmpty())
                     .limit(SHOWN_CHANGES)
@@ -282,19 +219,6 @@ public final class MergeCommands {
         Table table = Table.of("PROPERTY", "CHANGED", "NOW WITHOUT A VALUE");
         counts.forEach((name, count) ->
                 table.row(name, TextFormat.count(count[0]), TextFormat.count(count[1])));
-        return table;
-    }
-
-    static Table conflicts(List<History.Conflict> conflicts) {
-        Table table = Table.of("CONFLICT", "PROPERTY", "BASE", "OURS", "THEIRS");
-        for (History.Conflict conflict : conflicts) {
-            table.row(
-                    conflict.caption().orElse(conflict.entity()),
-                    conflict.property().isEmpty() ? conflict.kind() : conflict.property(),
-                    conflict.base().text(),
-                    conflict.ours().text(),
-                    conflict.theirs().text());
-        }
         return table;
     }
 }

@@ -4,6 +4,7 @@ import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.cli.session.Conflicts;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
@@ -170,7 +171,11 @@ public final class ReviewCommands implements PlainCommand.Group {
                 .print(
                         "Merging %s (%s) into".formatted(review.from(), effect.fromCommit()),
                         ReviewChangeList.preview(review, effect, groups, conflicts, rivals),
-                        () -> changes.printFirst(groups, effect.decisions()));
+                        () -> {
+                            effect.datasets()
+                                    .forEach(each -> session.print("  later imports: " + each));
+                            changes.printFirst(groups, effect.decisions());
+                        });
         new RivalFacts(session, review).print(rivals);
         printDecisions(conflicts);
         printChecks(effect);
@@ -188,7 +193,7 @@ public final class ReviewCommands implements PlainCommand.Group {
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
                         each.decision().isEmpty()
-                                && each.conflict().kind().equals(MergeCommands.COLLISION)
+                                && each.conflict().kind().equals(Conflicts.COLLISION)
                                 && each.conflict().base().commit().isEmpty())) {
             session.print(changes.unifyStep(review));
         } else {

@@ -1,8 +1,8 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
-import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -41,7 +41,7 @@ final class GraphCreation {
         }
         var rules = context.rules();
         Optional<Schema> edited = context.editedSchema();
-        TableProposal proposal = upload.propose(false, edited);
+        FileProposal proposal = upload.propose(false, edited);
         upload.keepRejected(proposal);
         if (!session.json()) {
             edited.ifPresent(_ ->
@@ -50,12 +50,13 @@ final class GraphCreation {
                             .printf("Using the schema of %s%n%n", context.schemaFile()));
             new ProposalText(session).print(proposal);
         } else if (!rules.yes()) {
-            answer(proposal, Optional.empty(), List.of());
+            var result = ImportResult.of(context.address().graph(), proposal, List.of());
+            var _ = session.answer(result, _ -> {});
         }
         return answered(proposal, edited.isPresent());
     }
 
-    private int answered(TableProposal proposal, boolean edited) throws IOException {
+    private int answered(FileProposal proposal, boolean edited) throws IOException {
         String name = context.address().graph();
         Path file = context.schemaFile();
         String text = proposal.schema();
@@ -78,38 +79,21 @@ final class GraphCreation {
         if (!edited) {
             Files.writeString(file, text);
         }
-        session.node().graphs().create(name, text, file.toString(), null);
-        WriteResult written = loaded();
+        Import.LoadedImport loaded = upload.create(text);
         if (session.json()) {
-            return answer(proposal, Optional.of(written), List.copyOf(queries(proposal).keySet()));
+            var result = ImportResult.of(name, proposal, List.copyOf(queries(proposal).keySet()));
+            return session.answer(result.with(loaded), _ -> {});
         }
         session.paragraph(
                 "Created graph %s with %s; its schema is in %s"
-                        .formatted(name, CellFormat.counts(written.counts()), file));
+                        .formatted(name, CellFormat.counts(loaded.written().counts()), file));
         session.terminal().out().flush();
         print(queries(proposal));
         return 0;
     }
 
-    /** An empty graph would make the next run an update, whose schema cannot change freely. */
-    private WriteResult loaded() {
-        try {
-            return upload.load(false);
-        } catch (RuntimeException e) {
-            session.node().graphs().delete(context.address().graph());
-            throw e;
-        }
-    }
-
-    private int answer(
-            TableProposal proposal, Optional<WriteResult> written, List<String> queries) {
-        return session.answer(
-                ImportResult.of(context.address().graph(), proposal, List.of(), written, queries),
-                _ -> {});
-    }
-
     /** The first queries that have rows. The import has succeeded, whatever becomes of them. */
-    private Map<String, QueryResult> queries(TableProposal proposal) {
+    private Map<String, QueryResult> queries(FileProposal proposal) {
         Map<String, QueryResult> answered = new LinkedHashMap<>();
         for (String cypher : proposal.queries()) {
             if (answered.size() < QUERIES) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.ScopeOptions;
 import dev.hedgerow.cli.session.Session;
@@ -8,8 +9,6 @@ import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.connectors.Connectors;
 import dev.hedgerow.imports.GraphFormat;
-import dev.hedgerow.imports.ImportOptions.MissingNodes;
-import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Failure;
@@ -20,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,8 +35,9 @@ public final class ImportCommand {
             """
 
             It proposes types, keys and edges, writes them to GRAPH.pg, creates the graph and
-            loads the files. If GRAPH.pg exists, it is used. A later import of newer files shows
-            what changes. Columns are mapped as with 'hedgerow load'. Graph files, such as Cypher
+            loads the files. If GRAPH.pg exists, a new graph uses it. Newer files are merged with
+            the edits made since the last import, which stay unless the files change the same values.
+            Columns are mapped as with 'hedgerow load'. Graph files, such as Cypher
             scripts, exports of APOC and Kuzu, GML, GEXF, edge lists and triples, become
             an open graph, or update one. Markdown and the MCP memory file are added to a memory.
             A directory or a ZIP archive stands for its files.
@@ -47,9 +46,9 @@ public final class ImportCommand {
               hedgerow import shop customers.csv products.csv orders.csv
               hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
               hedgerow import league matches.csv --ref matches.home,away=Team
-              hedgerow import shop customers.csv --sync
+              hedgerow import shop customers.csv --sync --take ours
               hedgerow import movies movies.cypher
-              hedgerow import code@feature graph.json --sync
+              hedgerow import code@feature graph.json --sync --overwrite
               hedgerow import memory MEMORY.md --scope-from-git --open ~/memory
               HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
               NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
@@ -78,21 +77,18 @@ public final class ImportCommand {
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(arity = "1..*", paramLabel = "FILE[:property=column,…]") List<String> files,
             @Option(names = "--yes", description = "Do not ask for confirmation") boolean yes,
-            @Option(names = "--sync", description = "Delete the rows that the files lack")
-                    boolean sync,
             @Option(
                             names = "--missing",
                             paramLabel = "create|skip",
-                            defaultValue = "create",
                             description =
-                                    "Create nodes that rows refer to and no file has, or skip these references")
-                    MissingNodes missing,
+                                    "Create nodes that rows refer to and no file has (the default), or skip these references")
+                    Optional<Import.MissingNode> missing,
             @Option(
                             names = "--repeated",
                             paramLabel = "last|first",
                             description =
                                     "Which of several rows with the same key counts; without it, the last one in a new graph, and an update fails if they differ")
-                    @Nullable RepeatedKeys repeated,
+                    Optional<Import.RepeatedKey> repeated,
             @Option(
                             names = "--decimal-mark",
                             paramLabel = "point|comma",
@@ -105,33 +101,27 @@ public final class ImportCommand {
                             description =
                                     "Treat this token as null in string columns too; other columns already treat NA, N/A and - as null")
                     @Nullable List<String> nulls,
+            @Mixin MergeOptions merge,
             @Mixin ScopeOptions scopes,
             @Mixin DatabaseOptions database,
             @Mixin FileOptions fileOptions)
             throws IOException {
         database.requireFor(files.getFirst());
-        boolean hasOptions = Stream.of(repeated, mark, nulls).anyMatch(Objects::nonNull);
-        hasOptions |= missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
+        boolean hasOptions = repeated.isPresent() || mark != null || nulls != null;
+        hasOptions |= missing.isPresent() || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
-            hasOptions |= sync || fileOptions.isGiven() || scopes.isGiven();
+            hasOptions |= merge.isGiven() || fileOptions.isGiven() || scopes.isGiven();
             return copy(graphAddress, files, database, exists(graphAddress), hasOptions);
         }
-        Optional<RepeatedKeys> chosen = Optional.ofNullable(repeated);
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<String> paths = unpacked(expanded(files), folder.path());
             List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark);
-            var rules =
-                    new ImportContext.Rules(
-                            yes, sync, missing, chosen, fileOptions.by, name(files));
+            var rules = new ImportContext.Rules(yes, merge, missing, repeated, fileOptions.by);
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             return files(of, inputs, scopes, fileOptions, hasOptions);
         }
-    }
-
-    private static String name(List<String> files) {
-        return String.valueOf(Path.of(files.getFirst()).toAbsolutePath().normalize().getFileName());
     }
 
     private int files(
@@ -144,7 +134,7 @@ public final class ImportCommand {
         ImportContext context = of.apply(inputs);
         if (MemoryImport.takes(inputs, scopes)) {
             return new MemoryImport(context, scopes.scope(session))
-                    .run(hasOptions || context.rules().sync() || fileOptions.isGiven());
+                    .run(hasOptions || context.rules().merge().isGiven() || fileOptions.isGiven());
         }
         boolean exists = exists(context.address());
         Optional<GraphFormat> format = fileOptions.format(inputs);
@@ -156,9 +146,7 @@ public final class ImportCommand {
 
     private static int tables(ImportContext context, boolean exists) throws IOException {
         try (var upload = new TableUpload(context)) {
-            return exists
-                    ? new GraphUpdate(context, upload).run()
-                    : new GraphCreation(context, upload).run();
+            return exists ? upload.update() : new GraphCreation(context, upload).run();
         }
     }
 

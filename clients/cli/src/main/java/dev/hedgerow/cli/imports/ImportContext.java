@@ -4,19 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.session.Conflicts;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
-import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.client.Load;
-import dev.hedgerow.imports.ImportOptions.MissingNodes;
-import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Platform;
@@ -41,22 +39,15 @@ record ImportContext(
         ProgressBar progressBar) {
 
     /**
-     * The options of the command.
-     *
-     * @param chosen the value of {@code --repeated}, if it is given
-     * @param source the name of the first file, directory or archive
+     * The options of the command. Only given ones are sent, because a dataset remembers earlier
+     * ones.
      */
     record Rules(
             boolean yes,
-            boolean sync,
-            MissingNodes missing,
-            Optional<RepeatedKeys> chosen,
-            Map<String, String> by,
-            String source) {
-        RepeatedKeys repeated() {
-            return chosen.orElse(RepeatedKeys.LAST);
-        }
-    }
+            MergeOptions merge,
+            Optional<Import.MissingNode> missing,
+            Optional<Import.RepeatedKey> repeated,
+            Map<String, String> by) {}
 
     GraphClient graph() {
         return session.node().graph(address.graph());
@@ -101,43 +92,56 @@ record ImportContext(
         return answer.isEmpty() ? 'y' : answer.charAt(0);
     }
 
-    /** Asks whether to change the graph, and says so if nothing is written. */
-    boolean confirmsChange() throws IOException {
-        boolean isConfirmed =
-                ask(
-                                "Change the graph %s? [Y]es, [n]o:".formatted(address),
-                                "change the graph " + address)
-                        == 'y';
-        if (!isConfirmed) {
-            session.print("Nothing was written.");
-        }
-        return isConfirmed;
+    /** The request for a proposal, with the options of the command. */
+    Import.ImportChoices choices(
+            boolean exists, Map<String, Import.FileChoice> byFile, Optional<Schema> edited) {
+        InputFile first = files.getFirst();
+        return new Import.ImportChoices(
+                Optional.of(address.graph()).filter(_ -> exists),
+                Optional.of(byFile),
+                rules.repeated(),
+                rules.missing(),
+                Optional.of(address.branch()).filter(_ -> exists),
+                edited.map(Schemas::print),
+                Optional.of(rules.merge().sync),
+                Optional.of(List.copyOf(first.nulls())).filter(words -> !words.isEmpty()),
+                first.decimalMark()
+                        .map(mark ->
+                                mark == ',' ? Import.DecimalMark.COMMA : Import.DecimalMark.POINT),
+                Optional.of(files.size()),
+                Optional.of(rules.by()),
+                rules.merge().dataset);
     }
 
-    /** Loads the rows of the proposal into the branch, or shows what would change. */
-    WriteResult load(GraphImport upload, boolean preview) {
-        try {
+    /** What {@link #load} does with the rows. */
+    enum Action {
+        CREATE,
+        PREVIEW,
+        COMMIT
+    }
+
+    /** Loads the rows of the proposal, and prints the conflicts that prevent it. */
+    Import.LoadedImport load(GraphImport upload, Action action) {
+        MergeOptions merge = rules.merge();
+        try (progressBar) {
             return upload.load(
                     new Import.LoadImport(
                             address.graph(),
-                            Optional.empty(),
+                            Optional.of(action == Action.CREATE),
                             Optional.of(message()),
-                            Optional.of(address.branch()),
-                            Optional.of(preview)));
-        } finally {
-            progressBar.close();
+                            Optional.of(address.branch()).filter(_ -> action != Action.CREATE),
+                            Optional.of(action == Action.PREVIEW),
+                            Optional.of(merge.overwrite),
+                            merge.take,
+                            Optional.of(Conflicts.parsed(merge.resolve))
+                                    .filter(all -> !all.isEmpty())));
+        } catch (ClientException e) {
+            if (!session.json() && !e.conflicts().isEmpty()) {
+                session.paragraph("The graph (ours) and the files (theirs) are in conflict:");
+            }
+            Conflicts.print(session, e);
+            throw e;
         }
-    }
-
-    void printWritten(WriteResult written) {
-        session.paragraph(
-                written.counts().isEmpty()
-                        ? "The graph has all these rows: nothing changes."
-                        : "Wrote %s as one commit: %s at %s"
-                                .formatted(
-                                        CellFormat.changes(written.counts()),
-                                        address,
-                                        written.commit()));
     }
 
     /** The message of the commit. */

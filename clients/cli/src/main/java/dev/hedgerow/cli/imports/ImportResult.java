@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param schema in the schema language
  * @param steps the changes to the schema of a graph that exists
  * @param problems rows that cannot be loaded as they are
+ * @param proposed what graph files contain; absent for tables
  * @param written the changed rows; without a commit if nothing was written
  * @param queries queries that have an answer
  */
@@ -21,21 +23,39 @@ record ImportResult(
         List<String> steps,
         List<ProposedTable> tables,
         List<RowProblem> problems,
+        Optional<Import.ProposedGraph> proposed,
         Optional<WriteResult> written,
+        long keptEdits,
+        long overwrittenEdits,
+        boolean changesDataset,
         List<String> queries) {
-    static ImportResult of(
-            String graph,
-            TableProposal proposal,
-            List<String> steps,
-            Optional<WriteResult> written,
-            List<String> queries) {
+    static ImportResult of(String graph, FileProposal proposal, List<String> queries) {
         return new ImportResult(
                 graph,
                 proposal.schema(),
-                steps,
+                List.of(),
                 proposal.tables(),
                 proposal.problems(),
-                written,
+                proposal.graph(),
+                Optional.empty(),
+                0,
+                0,
+                false,
+                queries);
+    }
+
+    ImportResult with(Import.LoadedImport loaded) {
+        return new ImportResult(
+                graph,
+                schema,
+                GraphUpdate.steps(loaded),
+                tables,
+                problems,
+                proposed,
+                Optional.of(loaded.written()),
+                loaded.keptEdits(),
+                loaded.overwrittenEdits(),
+                loaded.changesDataset(),
                 queries);
     }
 }

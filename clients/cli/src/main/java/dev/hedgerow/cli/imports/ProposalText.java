@@ -29,7 +29,7 @@ final class ProposalText {
     }
 
     /** Prints a proposal for a new graph. */
-    void print(TableProposal proposal) {
+    void print(FileProposal proposal) {
         tables(proposal.tables());
         Set<String> implied = implied(proposal);
         references(proposal.tables(), implied);
@@ -42,7 +42,7 @@ final class ProposalText {
     }
 
     /** The node types that have no file. */
-    private static Set<String> implied(TableProposal proposal) {
+    private static Set<String> implied(FileProposal proposal) {
         return proposal.problems().stream()
                 .filter(problem -> problem.kind() == RowProblem.Kind.CREATED_NODE)
                 .map(RowProblem::type)
@@ -51,7 +51,7 @@ final class ProposalText {
                 .collect(Collectors.toSet());
     }
 
-    private void offers(TableProposal proposal) {
+    private void offers(FileProposal proposal) {
         if (proposal.tables().stream().allMatch(each -> each.references().isEmpty())) {
             List<RowProblem> offers =
                     proposal.problems().stream()
@@ -91,23 +91,13 @@ final class ProposalText {
                 && table.name().matches(".*\\.(tsv|tab|txt)(\\.\\w+)?");
     }
 
-    /** Prints what an import changes in a graph. */
-    void print(TableProposal proposal, List<String> steps, WriteResult preview) {
+    /** Prints a proposal for a graph that exists. */
+    void printUpdate(FileProposal proposal) {
         tables(proposal.tables());
         notes(proposal, Set.of());
-        if (!steps.isEmpty()) {
-            session.paragraph("The schema changes:");
-            steps.forEach(step -> session.print("  " + step));
-        }
-        changes(preview);
-        explainDeletions(proposal, preview);
     }
 
     void changes(WriteResult preview) {
-        if (preview.counts().isEmpty()) {
-            session.paragraph("The graph has all these rows: nothing changes.");
-            return;
-        }
         session.paragraph("The rows change: " + CellFormat.changes(preview.counts()));
         List<History.Change> changes =
                 preview.diff().orElse(List.of()).stream().limit(CHANGES_MAX).toList();
@@ -121,14 +111,14 @@ final class ProposalText {
         }
     }
 
-    private void explainDeletions(TableProposal proposal, WriteResult preview) {
+    void explainDeletions(List<ProposedTable> tables, WriteResult preview) {
         var others = new TreeMap<>(preview.counts());
         others.values().removeIf(counts -> counts.deleted() == 0);
-        for (ProposedTable table : proposal.tables()) {
+        for (ProposedTable table : tables) {
             others.remove(table.type());
             table.references().forEach(reference -> others.remove(reference.edge()));
         }
-        if (!others.isEmpty()) {
+        if (!tables.isEmpty() && !others.isEmpty()) {
             session.print(
                     "Nodes that the files lack are deleted with their edges, also those of "
                             + String.join(", ", others.keySet()));
@@ -178,7 +168,7 @@ final class ProposalText {
                         TextFormat.count(reference.matches()), TextFormat.count(reference.rows()));
     }
 
-    private void notes(TableProposal proposal, Set<String> implied) {
+    private void notes(FileProposal proposal, Set<String> implied) {
         List<String> notes = new ArrayList<>();
         for (ProposedTable table : proposal.tables()) {
             table.nulls()

@@ -3,7 +3,6 @@ package dev.hedgerow.cli.imports;
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.ColumnChoice;
 import dev.hedgerow.api.Import.FileChoice;
-import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.imports.InputFile;
@@ -11,7 +10,6 @@ import dev.hedgerow.imports.InputFile.TableColumn;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.kernel.Platform;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.Schemas;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -54,32 +52,12 @@ final class TableUpload implements AutoCloseable {
      * @param exists whether the graph does
      * @param edited the schema to use
      */
-    TableProposal propose(boolean exists, Optional<Schema> edited) {
+    FileProposal propose(boolean exists, Optional<Schema> edited) {
         List<InputFile> files = context.files();
         var choices = new HashMap<String, FileChoice>();
         files.forEach(file -> choices.put(Integer.toString(choices.size()), choice(file)));
-        ImportContext.Rules rules = context.rules();
-        var chosen =
-                new Import.ImportChoices(
-                        Optional.of(context.address().graph()).filter(_ -> exists),
-                        Optional.of(choices),
-                        Optional.of(Import.RepeatedKey.valueOf(rules.repeated().name())),
-                        Optional.of(Import.MissingNode.valueOf(rules.missing().name())),
-                        Optional.of(context.address().branch()).filter(_ -> exists),
-                        edited.map(Schemas::print),
-                        Optional.of(exists && rules.sync()),
-                        Optional.of(List.copyOf(files.getFirst().nulls())),
-                        files.getFirst()
-                                .decimalMark()
-                                .map(mark ->
-                                        mark == ','
-                                                ? Import.DecimalMark.COMMA
-                                                : Import.DecimalMark.POINT),
-                        Optional.of(files.size()),
-                        Optional.of(rules.by()),
-                        Optional.empty());
         try {
-            return upload.propose(chosen, TableProposal.class);
+            return upload.propose(context.choices(exists, choices, edited), FileProposal.class);
         } finally {
             context.progressBar().close();
         }
@@ -108,7 +86,8 @@ final class TableUpload implements AutoCloseable {
                                         Optional.empty(),
                                         Optional.ofNullable(references.get(column))
                                                 .map(TableColumn::text),
-                                        Optional.of(file.leftOut().contains(column)))));
+                                        Optional.of(true)
+                                                .filter(_ -> file.leftOut().contains(column)))));
         InputFile.Dialect dialect = file.dialect();
         return new FileChoice(
                 Optional.empty(),
@@ -120,15 +99,15 @@ final class TableUpload implements AutoCloseable {
                 dialect.separator().map(String::valueOf),
                 dialect.header(),
                 dialect.dayFirst(),
-                Optional.of(dialect.skipBadRows()),
-                Optional.of(dialect.columns()));
+                Optional.of(true).filter(_ -> dialect.skipBadRows()),
+                Optional.of(dialect.columns()).filter(all -> !all.isEmpty()));
     }
 
     /**
      * Writes the skipped rows beside the schema file. Its name does not end with .csv, so that no
      * later import takes it.
      */
-    void keepRejected(TableProposal proposal) throws IOException {
+    void keepRejected(FileProposal proposal) throws IOException {
         Path file =
                 Path.of(
                         Platform.fileName(
@@ -144,9 +123,31 @@ final class TableUpload implements AutoCloseable {
         }
     }
 
-    /** See {@link ImportContext#load}. */
-    WriteResult load(boolean preview) {
-        return context.load(upload, preview);
+    /**
+     * Creates the graph, and loads the rows. A load with {@code create} would bypass the placement
+     * of a fleet, and use the cell that has the files.
+     */
+    Import.LoadedImport create(String schema) {
+        var graphs = context.session().node().graphs();
+        graphs.create(context.address().graph(), schema, context.schemaFile().toString(), null);
+        try {
+            return context.load(upload, ImportContext.Action.COMMIT);
+        } catch (RuntimeException e) {
+            // An empty graph would make the next run an update, whose schema cannot change freely.
+            graphs.delete(context.address().graph());
+            throw e;
+        }
+    }
+
+    /** Merges the tables with a graph that exists, and returns the exit code. */
+    int update() throws IOException {
+        FileProposal proposal = propose(true, Optional.empty());
+        keepRejected(proposal);
+        if (!context.session().json()) {
+            new ProposalText(context.session()).printUpdate(proposal);
+        }
+        var result = ImportResult.of(context.address().graph(), proposal, List.of());
+        return new GraphUpdate(context, upload, result).run();
     }
 
     @Override

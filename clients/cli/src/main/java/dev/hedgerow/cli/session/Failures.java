@@ -44,7 +44,11 @@ public final class Failures {
         }
         FailureReport failureReport = report(exception);
         if (options.json()) {
-            terminal.err().lines(JsonOutput.MAPPER.writeValueAsString(failureReport.json()));
+            Map<String, Object> json = failureReport.json();
+            if (exception instanceof ClientException refusal && !refusal.conflicts().isEmpty()) {
+                json.put("conflicts", refusal.conflicts());
+            }
+            terminal.err().lines(JsonOutput.MAPPER.writeValueAsString(json));
         } else {
             print(failureReport);
         }

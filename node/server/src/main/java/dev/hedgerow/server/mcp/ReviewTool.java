@@ -165,6 +165,7 @@ final class ReviewTool {
                             "checksNotRun",
                             "changedChecks",
                             "schema",
+                            "datasets",
                             "brokenQueries",
                             "otherBranches",
                             "otherBranchCount",

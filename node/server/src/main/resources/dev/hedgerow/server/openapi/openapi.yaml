@@ -453,7 +453,7 @@ paths:
     post:
       tags: [Import]
       operationId: proposeImport
-      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the server would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and have no decisions but `by` and `sync`. Its last event is called `proposal`."
+      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the server would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph or update one, and have no decisions but `dataset`, `by` and `sync`. Its last event is called `proposal`."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -465,7 +465,7 @@ paths:
     post:
       tags: [Import]
       operationId: loadImport
-      description: "Loads the rows of the last proposal. With `create` they are the first commit of a new graph. With `on` they are a commit on that branch. Otherwise they are a commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import is deleted meanwhile, there is neither the graph nor the branch. A repeated request gets the first response, and one for another graph or branch fails with `wrong_state`."
+      description: "Loads the rows of the last proposal. With `create` they are the first commit of a new graph. With `on` they are a commit on that branch. Otherwise they are a commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import is deleted meanwhile, there is neither the graph nor the branch. A repeated request gets the first response, and one for another graph or branch fails with `wrong_state`. An import into an existing graph is a three-way merge of the dataset's previous files, the new files and the graph. With unresolved conflicts, it and its preview fail with `merge_conflict`, list them in `conflicts`, and keep the files."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -494,6 +494,30 @@ paths:
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ImportEnded"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/datasets:
+    get:
+      tags: [Import]
+      operationId: listDatasets
+      description: "Lists the datasets of a branch, with the keys and file names of their tables."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: "on", in: query, description: "The branch; main by default", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Datasets"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/datasets/{dataset}:
+    delete:
+      tags: [Import]
+      operationId: deleteDataset
+      description: "Deletes the mapping and the baseline of a dataset, as one commit. Its nodes and relationships stay, and the next import under its name is a first import."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: dataset, in: path, required: true, schema: {type: string}}
+        - {name: "on", in: query, description: "The branch; main by default", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/query:
     post:
@@ -3009,6 +3033,29 @@ components:
         user: {type: string, description: "`NAME`, or `TENANT/NAME`"}
         password: {type: string}
       additionalProperties: false
+    Dataset:
+      description: "A named series of imports."
+      type: object
+      required: [name, tables]
+      properties:
+        name: {type: string}
+        tables: {type: array, items: {$ref: "#/components/schemas/DatasetTable"}}
+    DatasetTable:
+      description: "The mapping of one table."
+      type: object
+      required: [name, ofNodes, key, files]
+      properties:
+        name: {type: string, description: "A type or label; empty for the entry that lists the graph files"}
+        ofNodes: {type: boolean}
+        key: {type: array, items: {type: string}, description: "The properties that identify a node, or a relationship among those with the same ends"}
+        files: {type: array, items: {type: string}, description: "The names of the files from which it was imported, at most 1,001"}
+    Datasets:
+      description: "All datasets of a branch, ordered by name. Imports create at most 100."
+      type: object
+      required: [graph, datasets]
+      properties:
+        graph: {type: string}
+        datasets: {type: array, items: {$ref: "#/components/schemas/Dataset"}}
     DecideConflict:
       description: "A decision about a conflict; `take: none` withdraws it."
       type: object
@@ -3381,16 +3428,16 @@ components:
       properties:
         graph: {type: string, description: "A graph that gets the rows"}
         files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Decisions by the name of the file. Those for a ZIP archive say how its files are written"}
-        repeated: {type: string, enum: [FIRST, LAST], default: LAST, description: "Which of several rows with the same key counts"}
+        repeated: {type: string, enum: [FIRST, LAST], description: "Which of several rows with the same key counts. Without it, a new graph takes the last one, and an existing graph rejects rows that differ"}
         missing: {type: string, enum: [CREATE, SKIP], default: CREATE, description: "What happens to a reference without a node: it is created with its key, or the relationship is left out"}
         "on": {type: string, description: "The branch of `graph` that gets the rows; main by default"}
         schema: {type: string, description: "A schema to use. For a new graph, what it lacks is left out. With `graph`, it takes the place of the graph's schema, and gets what is new in the files"}
-        sync: {type: boolean, default: false, description: "Whether the load deletes the rows that the files lack, in the types that they have"}
+        sync: {type: boolean, default: false, description: "Whether the load deletes the rows that this dataset has created and that its files now lack, in the tables that are sent"}
         nulls: {type: array, items: {type: string}, description: "Words that mean null in every column, also in strings"}
         decimalMark: {type: string, enum: [POINT, COMMA], description: "For numbers such as 1.605 that can be read both ways; by default, other values must show it"}
         sent: {type: integer, description: "The number of files that the caller has sent. If the server has another number, as after a failover, the request fails with `not_found`"}
-        by: {type: object, additionalProperties: {type: string}, description: "For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The graph remembers it"}
-        source: {type: string, minLength: 1, maxLength: 255, description: "For files that describe a graph, the name under which the graph remembers their labels and types for a later sync; by default that of the first file or archive"}
+        by: {type: object, additionalProperties: {type: string}, description: "For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The dataset remembers it"}
+        dataset: {type: string, pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", default: default, description: "Names the series of imports to which the files belong. It stores their mapping, and the values last read from them as the base of the next merge"}
       additionalProperties: false
     ImportEnded:
       description: "An import whose files were deleted."
@@ -3408,13 +3455,12 @@ components:
     ImportProposal:
       description: "A proposal, with the first rows of each file."
       type: object
-      required: [schema, tables, problems, losses, positional, unused, queries, samples]
+      required: [schema, tables, problems, losses, unused, queries, samples]
       properties:
         schema: {type: string, description: "In the schema language"}
         tables: {type: array, items: {$ref: "#/components/schemas/ProposedTable"}}
         problems: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "Rows that cannot be loaded as they are"}
         losses: {type: array, items: {$ref: "#/components/schemas/RowProblem"}, description: "The problems by which a load would drop or guess values"}
-        positional: {type: array, items: {type: string}, description: "The types whose rows are identified by their position in a file"}
         unused: {type: array, items: {type: string}, description: "Files without rows, and those for which the schema has no type"}
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
         samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file, for up to 200 files"}
@@ -3543,15 +3589,21 @@ components:
         create: {type: boolean, default: false}
         message: {type: string, maxLength: 4096}
         "on": {type: string, description: "A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs"}
-        preview: {type: boolean, default: false, description: "With `on`: whether the server only reports the changes, and keeps the files"}
+        preview: {type: boolean, default: false, description: "Whether the server only reports the changes, and keeps the files"}
+        overwrite: {type: boolean, default: false, description: "Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows"}
+        policy: {type: string, enum: [manual, ours, theirs], description: "Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files"}
+        resolutions: {type: array, items: {$ref: "#/components/schemas/Resolution"}, description: "For single conflicts, as in a merge"}
       additionalProperties: false
     LoadedImport:
       description: "The result of a load, with the id of the review that it opened."
       type: object
-      required: [written]
+      required: [written, keptEdits, overwrittenEdits, changesDataset]
       properties:
         written: {$ref: "#/components/schemas/WriteResult"}
-        review: {type: string, description: "The id of the review; absent for a new graph, with `on`, and if no row differs"}
+        review: {type: string, description: "The id of the review; absent for a new graph, with `on`, and if the import changes nothing"}
+        keptEdits: {type: integer, description: "The number of the files' rows that stay corrected or deleted in the graph"}
+        overwrittenEdits: {type: integer, description: "The number of rows whose manual edits the files replace"}
+        changesDataset: {type: boolean, description: "Whether the mapping or the baseline changes, which needs a commit even if no row does"}
     Lock:
       description: "The materialization lock of a graph. Only its holder changes releases."
       type: object
@@ -4475,7 +4527,7 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its decisions."
       type: object
-      required: [fromCommit, intoCommit, decisions, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries, otherBranches, otherBranchCount]
+      required: [fromCommit, intoCommit, decisions, counts, recreated, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, datasets, brokenQueries, otherBranches, otherBranchCount]
       properties:
         fromCommit: {type: string, description: "The newest merged commit of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
@@ -4489,6 +4541,7 @@ components:
         changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes, or whose names or search indexes it changes"}
         objection: {type: string, description: "Why the protection of `into` does not let the caller merge"}
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
+        datasets: {type: array, items: {type: string}, description: "How the merge changes what later imports do, one sentence for each change"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
         otherBranches: {type: array, items: {type: string}, description: "The first 100 branches besides `from`, live or deleted, whose commits the merge brings"}
         otherBranchCount: {type: integer, description: "The number of all such branches"}
@@ -4559,7 +4612,7 @@ components:
       type: object
       required: [kind, table, column, type, rows, created, examples]
       properties:
-        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, KEPT_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, DROPPED_EDGE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
+        kind: {type: string, enum: [REPEATED_KEY, CREATED_NODE, NO_NODE, NO_END, NO_KEY, UNCLEAR_NUMBER, MIXED_CURRENCIES, NOT_FINITE, TRIMMED_KEY, POSSIBLE_REFERENCE, POSSIBLE_NODES, SHORT_ROW, DROPPED_EDGE, UNCLEAR_DATE, NO_HEADER, UNCLEAR_HEADER, BAD_ROW, SEVERAL_LABELS, UNDIRECTED, MARKUP]}
         table: {type: string, description: "The names of the files"}
         column: {type: string, description: "The column, or the columns of a key"}
         type: {type: string, description: "The type whose key the column has; for numbers in doubt the type of the property"}

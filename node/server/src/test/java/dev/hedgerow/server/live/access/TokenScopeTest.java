@@ -71,6 +71,7 @@ class TokenScopeTest {
                         .replace("{branch}", "agent%2Fone")
                         .replace("{review}", "rv_00000000000000000000000000")
                         .replace("{tag}", "none")
+                        .replace("{dataset}", "none")
                         .replace("{transaction}", "none.bWFpbg")
                         .replace("{type}", "Town")
                         .replace("{key}", "A")

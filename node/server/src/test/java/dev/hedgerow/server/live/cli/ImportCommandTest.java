@@ -133,9 +133,9 @@ class ImportCommandTest {
         String schema = "node Stop { id: I64 @key name: String? fare: Decimal(18,2)? }";
         server.post("/v1/graphs", Map.of("name", "stops", "schema", schema));
         server.post("/v1/graphs/stops/branches", Map.of("name", "draft"));
-        server.post(
-                "/v1/graphs/stops/query",
-                Map.of("cypher", "CREATE (:Stop {id: 9})", "at", "draft"));
+        assertThat(run("import", "stops@draft", file("stops.csv", "id\n9\n").toString(), "--yes"))
+                .as(this::output)
+                .isZero();
         Path stops = file("stops.csv", "1;void;1.605;x\n2;Pier;2.000;y\n");
 
         var _ =
@@ -184,12 +184,16 @@ class ImportCommandTest {
 
             WriteResult written =
                     upload.load(
-                            new Import.LoadImport(
-                                    "boats",
-                                    Optional.empty(),
-                                    Optional.empty(),
-                                    Optional.of("main"),
-                                    Optional.empty()));
+                                    new Import.LoadImport(
+                                            "boats",
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.of("main"),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.empty()))
+                            .written();
 
             assertThat(written.counts()).containsOnlyKeys("Boat");
         }
@@ -223,13 +227,20 @@ class ImportCommandTest {
 
     private static Import.LoadImport creation(String graph) {
         return new Import.LoadImport(
-                graph, Optional.of(true), Optional.empty(), Optional.empty(), Optional.empty());
+                graph,
+                Optional.of(true),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     @Test
     void onlyTheSameLoadGetsTheFirstResultAgain() throws IOException {
         try (GraphImport upload = proposed("piers", file("piers.csv", "id,name\n1,North\n"))) {
-            WriteResult first = upload.load(creation("piers"));
+            Import.LoadedImport first = upload.load(creation("piers"));
 
             assertThat(upload.load(creation("piers"))).isEqualTo(first);
             assertThatThrownBy(() -> upload.load(creation("docks")))
@@ -262,13 +273,8 @@ class ImportCommandTest {
                 file("sync/customers.csv", "customer_id,name\nC1,Ann\nC2,Bob\n").toString();
         String orders =
                 file("sync/orders.csv", "order_id,customer_id\n1,C1\n2,C2\n3,C9\n").toString();
-        try {
-            assertThat(run("import", "synced", customers, orders, "--yes"))
-                    .as(this::output)
-                    .isZero();
-        } finally {
-            Files.deleteIfExists(Path.of("synced.pg"));
-        }
+        assertThat(run("import", "synced", customers, orders, "--yes")).as(this::output).isZero();
+        assertThat(Path.of("synced.pg")).doesNotExist();
 
         out.reset();
         var _ = run("import", "synced", customers, orders, "--sync");
@@ -281,11 +287,11 @@ class ImportCommandTest {
                 .contains(
                         "1 Customer deleted",
                         "1 HasCustomer deleted",
-                        "keeps 1 Customer node with only a key, such as C9",
-                        "with their edges, also those of HasCustomer");
+                        "with their edges, also those of HasCustomer")
+                .doesNotContain("C9");
 
         out.reset();
-        var _ = run("import", "synced", customers, "--sync", "--missing", "skip");
+        var _ = run("import", "synced", customers, orders, "--sync", "--missing", "skip");
         assertThat(output()).contains("2 Customer deleted", "2 HasCustomer deleted");
     }
 

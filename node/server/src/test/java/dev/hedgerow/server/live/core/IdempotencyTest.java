@@ -387,6 +387,13 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}/tags/{tag}",
                 new Write(towns + "/tags/v0", null, towns + "/tags/v1", null));
+        server.ask(server.token(), "PUT", "/v1/imports/keyed/files/piers.csv", "id\n1\n");
+        server.post("/v1/imports/keyed/proposal", Map.of());
+        server.post("/v1/imports/keyed/load", Map.of("graph", "piers", "create", true));
+        String datasets = "/v1/graphs/piers/datasets/";
+        writes.put(
+                "DELETE /v1/graphs/{graph}/datasets/{dataset}",
+                new Write(datasets + "default", null, datasets + "other", null));
         server.towns("picked");
         String picked = "/v1/graphs/picked";
         var one = Map.of("commit", server.post(picked + "/mutate", ops("T")).text("commit"));

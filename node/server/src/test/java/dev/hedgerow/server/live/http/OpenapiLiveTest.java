@@ -323,6 +323,8 @@ class OpenapiLiveTest {
             recorded("skippedImportRows", server.get(path + "/skipped"));
             var load = Map.of("graph", "imported", "create", true);
             recorded("loadImport", server.post(path + "/load", load));
+            recorded("listDatasets", server.get("/v1/graphs/imported/datasets"));
+            recorded("deleteDataset", server.delete("/v1/graphs/imported/datasets/default"));
             recorded("endImport", server.delete(path));
             recorded("loadImport", server.post(path + "/load", load));
         }

@@ -1,15 +1,16 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import java.util.List;
+import java.util.Optional;
 
-/** What the node proposes for tables: the fields of its response that the command uses. */
-record TableProposal(
+/** What the server proposes: the fields of its response that the command uses. */
+record FileProposal(
         String schema,
         List<ProposedTable> tables,
         List<RowProblem> problems,
-        List<RowProblem> losses,
-        List<String> positional,
+        Optional<Import.ProposedGraph> graph,
         List<String> unused,
         List<String> queries) {}

@@ -1,0 +1,91 @@
+package dev.hedgerow.cli.session;
+
+import dev.hedgerow.api.History;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.client.ClientException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Prints the conflicts of merges and imports, and parses their resolutions. */
+public final class Conflicts {
+    private static final String DUPLICATE = "duplicate";
+    public static final String COLLISION = "id-collision";
+
+    private Conflicts() {}
+
+    /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
+    public static void print(Session session, ClientException refusal) {
+        if (!session.json() && !refusal.conflicts().isEmpty()) {
+            table(refusal.conflicts()).print(session.terminal(), "  ");
+            refusal.conflicts().stream()
+                    .filter(each -> !List.of(DUPLICATE, COLLISION).contains(each.kind()))
+                    .findFirst()
+                    .ifPresent(first ->
+                            session.print(
+                                    "Resolve one with --resolve '%s=theirs'%s, or all with --take theirs"
+                                            .formatted(
+                                                    address(first),
+                                                    first.caption().isPresent()
+                                                                    && !first.property().isEmpty()
+                                                            ? ", those of a label with --resolve ':LABEL.%s=theirs'"
+                                                                    .formatted(first.property())
+                                                            : "")));
+            if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
+                session.print(
+                        "Make one node of each duplicate with 'hedgerow branch unify', then merge again");
+            }
+            refusal.conflicts().stream()
+                    .filter(each -> each.kind().equals(COLLISION))
+                    .findFirst()
+                    .ifPresent(first ->
+                            session.print(
+                                    "%s, with --resolve '%s=theirs'"
+                                            .formatted(first.problem(), address(first))));
+        }
+    }
+
+    public static String address(History.Conflict conflict) {
+        return conflict.property().isEmpty()
+                ? conflict.entity()
+                : conflict.entity() + "." + conflict.property();
+    }
+
+    /** Parses the values of {@code --resolve}. */
+    public static List<History.Resolution> parsed(List<String> texts) {
+        List<History.Resolution> resolutions = new ArrayList<>();
+        for (String text : texts) {
+            int equals = text.lastIndexOf('=');
+            if (equals < 1) {
+                throw UsageErrors.of(
+                        "'%s' is not a resolution: expected ENTITY.PROPERTY=ours".formatted(text));
+            }
+            String what = text.substring(0, equals);
+            // a key can contain dots, and ends with a bracket
+            int dot = what.indexOf('.', what.lastIndexOf(']') + 1);
+            String entity = dot < 0 ? what : what.substring(0, dot);
+            String property = dot < 0 ? null : what.substring(dot + 1);
+            String side = text.substring(equals + 1);
+            resolutions.add(
+                    new History.Resolution(
+                            entity,
+                            Optional.ofNullable(property),
+                            Optional.of(side),
+                            Optional.empty()));
+        }
+        return resolutions;
+    }
+
+    public static Table table(List<History.Conflict> conflicts) {
+        Table table = Table.of("CONFLICT", "PROPERTY", "BASE", "OURS", "THEIRS");
+        for (History.Conflict conflict : conflicts) {
+            table.row(
+                    conflict.caption().orElse(conflict.entity()),
+                    conflict.property().isEmpty() ? conflict.kind() : conflict.property(),
+                    conflict.base().text(),
+                    conflict.ours().text(),
+                    conflict.theirs().text());
+        }
+        return table;
+    }
+}
