@@ -19,7 +19,7 @@ OPENAPI = "node/server/src/main/resources/dev/hedgerow/server/openapi/openapi.ya
 WITHOUT_METHOD = {
     "for the console": "beginSession endSession checkQuery compare slowQueries",
     "`branches` has the parent of each branch": "showBranchTree",
-    "only `hedgerow import` can skip rows": "skippedImportRows",
+    "only `hedgerow import` writes skipped rows to a file": "skippedImportRows",
     "for the commands that serve an agent": "showMemory brief",
     "for nodes that join a cluster": "joinCluster",
     "an operator's task, which has a command": """

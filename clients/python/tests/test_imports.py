@@ -1,8 +1,13 @@
 from pathlib import Path
+from typing import Any
 
 import pytest
+from conftest import ROOT
 
 import hedgerow
+
+TABLE = ROOT / "node/server/src/test/resources/dev/hedgerow/server/live/cli/reimports.txt"
+CASES = [each.splitlines() for each in TABLE.read_text("utf-8").split("\n\n")[1:]]
 
 
 def test_separator_applies_to_the_csv_files(db: hedgerow.Client, tmp_path: Path) -> None:
@@ -23,3 +28,99 @@ def test_error_has_its_only_reason(db: hedgerow.Client, tmp_path: Path) -> None:
 
     with pytest.raises(hedgerow.InvalidDataError, match="gml:1: an earlier node"):
         db.import_files("unreadable", file)
+
+
+def arguments(words: list[str], folder: Path) -> tuple[list[Path], dict[str, Any]]:
+    """The files and options of an import in the table of cases."""
+    files: list[Path] = []
+    options: dict[str, Any] = {}
+    for word in words:
+        if word.startswith("--key="):
+            _, table, column = word.split("=")
+            options["keys"] = {table: column}
+        elif word.startswith("--"):
+            name, _, value = word[2:].partition("=")
+            options["nulls" if name == "null" else name] = value or True
+        else:
+            name, lines = word.split(":")
+            files.append(folder / name)
+            files[-1].write_text(lines.replace("|", "\n") + "\n", "latin-1")
+    return files, options
+
+
+@pytest.mark.parametrize("kind", ["typed", "open"])
+@pytest.mark.parametrize("case", CASES, ids=lambda case: case[0])
+def test_imports_behave_as_the_table_says(
+    db: hedgerow.Client, tmp_path: Path, case: list[str], kind: str
+) -> None:
+    name = f"reimport-{kind}-{CASES.index(case)}"
+    graph = db.create_graph(name) if kind == "open" else db.graph(name)
+    conflicts: tuple[hedgerow.Conflict, ...] = ()
+    for number, step in enumerate(case[1:]):
+        action, _, expected = step.partition(" => ")
+        verb, *words = action.split()
+        if verb == "forget":
+            graph.datasets.delete(words[0])
+        elif verb == "datasets":
+            assert ",".join(each.name for each in graph.datasets.list()) == expected
+        elif verb != "import":
+            rows = sorted(",".join(map(str, row)) for row in graph.query(action).rows)
+            assert "|".join(rows) == expected, step
+        else:
+            files, options = arguments(words, tmp_path)
+            if number > 0 or kind == "open":
+                options["at"] = "main"
+            if "resolve" in options:
+                options["resolutions"] = [conflicts[0].take(options.pop("resolve"))]
+            if not expected or expected.startswith("kept"):
+                done = db.import_files(name, *files, **options)
+                edits = f"kept {done.kept_edits} overwritten {done.overwritten_edits}"
+                assert expected in ("", edits), step
+                continue
+            head = graph.info().commit
+            with pytest.raises(hedgerow.HedgerowError) as failure:
+                db.import_files(name, *files, **options)
+            for word in expected.split():
+                assert word in f"{failure.value.code} {failure.value}", step
+            assert graph.info().commit == head
+            conflicts = getattr(failure.value, "conflicts", ())
+
+
+def test_preview_writes_nothing_and_a_review_lists_dataset_changes(db: hedgerow.Client) -> None:
+    frames = {"towns": [{"id": 1, "name": "Bon"}, {"id": 2, "name": "Kiel"}]}
+    with pytest.raises(hedgerow.NotFoundError):
+        db.import_frames("previewed", frames, preview=True)
+    with pytest.raises(TypeError, match="synk"):
+        db.import_frames("previewed", frames, synk=True)  # type: ignore[call-arg]
+    db.import_frames("previewed", frames, dataset="atlas")
+    graph = db.graph("previewed")
+    graph.query("MATCH (t {id: 1}) SET t.name = 'Bonn'")
+    head = graph.info().commit
+
+    preview = db.import_frames("previewed", frames, dataset="atlas", overwrite=True, preview=True)
+
+    assert "manual edits overwritten: 1 row" in repr(preview)
+    assert [each.commit for each in graph.branches()] == [head]
+    graph.create_branch("forget")
+    graph.datasets.delete("atlas", at="forget")
+    assert graph.datasets.list("forget") == ()
+    assert "atlas" in repr(graph.reviews.get(graph.reviews.open("forget").id).effect)
+
+
+def test_options_say_how_a_file_is_read(db: hedgerow.Client, tmp_path: Path) -> None:
+    file = tmp_path / "fares.csv"
+    file.write_text("1;1.605;01/02/2026;x\n2;2.000;03/04/2026;y\n3;1;2;3;4\n")
+
+    db.import_files(
+        "fares",
+        file,
+        header=False,
+        columns={"fares": ["id", "fare", "day", "note"]},
+        rename={"fares": {"fare": "price", "note": None}},
+        decimal_mark="comma",
+        day_first=True,
+        skip_bad_rows=True,
+    )
+
+    found = db.graph("fares").query("MATCH (f {id: 1}) RETURN f.price, f.day.month, size(keys(f))")
+    assert found.rows == [(1605, 2, 3)]

@@ -61,7 +61,8 @@ def test_diff_after_a_sync_is_the_difference_of_the_snapshots(
         chance.shuffle(data["edges"])
         file = tmp_path / f"{chance.random()}.json"
         file.write_text(json.dumps(data))
-        command = ["import", at, str(file), "--sync", "--yes", "--data", str(node.data)]
+        command = ["import", at, str(file), "--sync", "--dataset", "code", "--yes"]
+        command += ["--data", str(node.data)]
         subprocess.run([DISTRIBUTION / "bin/hedgerow", *command], check=True)
 
     old, parent = changed(networkx.MultiDiGraph(), chance), "main"

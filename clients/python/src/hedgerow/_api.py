@@ -18,6 +18,7 @@ from .errors import (
     UnavailableError,
 )
 from .graph import Graph
+from .imports import ImportOptions
 from .local import LocalClient, open
 from .memory import Memory
 from .models import (
@@ -31,6 +32,8 @@ from .models import (
     Commit,
     Conflict,
     Counts,
+    Dataset,
+    DatasetTable,
     DeletedGraph,
     Diff,
     Fact,
@@ -86,6 +89,8 @@ __all__ = [
     "Conflict",
     "ConflictError",
     "Counts",
+    "Dataset",
+    "DatasetTable",
     "DeletedGraph",
     "Diff",
     "Draft",
@@ -100,6 +105,7 @@ __all__ = [
     "HedgerowError",
     "Hit",
     "Import",
+    "ImportOptions",
     "ImportedGraph",
     "InvalidDataError",
     "InvalidRequestError",

@@ -113,6 +113,8 @@ def commit_repr_html(self: models.Commit) -> str:
 def _import_table(imported: models.Import) -> tuple[Any, ...]:
     columns, rows, foot = _commit_table(imported.written) if imported.written else ((), (), "")
     lines = [foot, f"review {imported.review}" if imported.review else ""]
+    edits = {"kept": imported.kept_edits, "overwritten": imported.overwritten_edits}
+    lines += [f"manual edits {what}: {count_text(n, 'row')}" for what, n in edits.items() if n]
     lines += [
         f"{p.table}, {p.column}: {p.kind}, {count_text(p.rows, 'row')}: {', '.join(p.examples)}"
         for p in imported.problems

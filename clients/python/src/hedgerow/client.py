@@ -4,18 +4,15 @@ from __future__ import annotations
 
 import logging
 import os
-import re
 import tempfile
-from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 from getpass import getpass
 from pathlib import Path
 from types import TracebackType
-from typing import IO, Any, Literal, TypeVar
+from typing import IO, TYPE_CHECKING, Any, Literal, TypeVar
 
 from ._address import find
 from ._frames import Frame
@@ -26,9 +23,10 @@ from ._tables import write_records
 from ._transport import Call, Transport, new_key, pages, path
 from .access import Access
 from .automation import Task, Webhooks, _body
-from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
+from .errors import ConflictError, InvalidRequestError
 from .fleet import Fleet
 from .graph import Graph, view
+from .imports import ImportOptions, run_import
 from .memory import AgentTokens, Memory
 from .models import (
     ArchivedBackup,
@@ -39,40 +37,13 @@ from .models import (
     RestoreReport,
     Token,
 )
-from .operation import Operation, await_written, operation_of
+from .operation import Operation, operation_of
 from .sources import Sources
 
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
 _Client = TypeVar("_Client", bound="Client")
-
-
-_NOT_CSV = re.compile(r"\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz|\.zst)?$", re.IGNORECASE)
-
-
-def _choices(
-    files: Mapping[str, str],
-    refs: Mapping[str, Mapping[str, str | None]] | None,
-    keys: Mapping[str, str | Sequence[str]] | None,
-    edges: Mapping[str, tuple[str, str]] | None,
-    nodes: Collection[str],
-) -> dict[str, dict[str, Any]]:
-    """The decisions of an import by file. ``files`` has the name of that for each table."""
-    choices: dict[str, dict[str, Any]] = defaultdict(dict)
-
-    def of(table: str) -> dict[str, Any]:
-        if table not in files:
-            message, fix = f"The import has no table {table!r}", f"name one of {[*files]}"
-            raise InvalidRequestError(message, code="invalid_request", fix=fix)
-        return choices[files[table]]
-
-    for table, targets in (refs or {}).items():
-        of(table)["columns"] = {name: {"refersTo": to or ""} for name, to in targets.items()}
-    for table, key in (keys or {}).items():
-        of(table)["key"] = [key] if isinstance(key, str) else list(key)
-    for table, ends in (edges or {}).items():
-        of(table)["ends"] = list(ends)
-    for table in [nodes] if isinstance(nodes, str) else nodes:
-        of(table)["node"] = True
-    return choices
 
 
 def _files_in(given: Path) -> list[Path]:
@@ -228,36 +199,24 @@ class Client:
         return self.graph(name)
 
     def import_frames(
-        self,
-        name: str,
-        frames: Mapping[str, Frame],
-        *,
-        refs: Mapping[str, Mapping[str, str | None]] | None = None,
-        keys: Mapping[str, str | Sequence[str]] | None = None,
-        edges: Mapping[str, tuple[str, str]] | None = None,
-        nodes: Collection[str] = (),
-        message: str | None = None,
-        progress: bool | None = None,
+        self, name: str, frames: Mapping[str, Frame], **options: Unpack[ImportOptions]
     ) -> Import:
         """Makes a graph of frames without a schema, as ``hedgerow import`` does of files.
 
         The server infers types, keys and relationships from the names of the frames and from their
-        values. If the graph exists, the rows go to a new branch with a review.
+        values. If the graph exists, the frames are merged with the edits since the last import, on
+        a new branch with a review, or on the branch ``at``.
 
         Args:
             name: Of the graph.
             frames: By the name of their table.
-            refs: By table and column, what the values refer to: a table, ``table.column``, or
-                ``None`` for nothing. A new type, such as ``Team``, gets a node for each value.
-                ``[Team]`` splits strings such as ``"Reds, Blues"``.
-            keys: By table, the columns that identify a row.
-            edges: The tables whose rows are relationships, with the columns of source and target.
-            nodes: The tables whose rows are nodes, also if each connects two others.
-            message: The message of the commit.
-            progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
+            **options: See :class:`ImportOptions`.
+
+        Raises:
+            MergeConflictError: The frames and the graph changed the same values. Nothing was
+                written: repeat the call with ``take`` or ``resolutions``.
         """
         files = {name: f"{each}.jsonl" for each in frames for name in (each, f"{each}.jsonl")}
-        choices = _choices(files, refs, keys, edges, nodes)
 
         def contents() -> Iterator[tuple[str, IO[bytes]]]:
             for table, data in frames.items():
@@ -265,26 +224,17 @@ class Client:
                     write_records(table, data, file)
                     yield f"{table}.jsonl", file
 
-        return self._import(name, contents(), message or "Import frames", progress, choices)
+        options["message"] = options.get("message") or "Import frames"
+        return run_import(self._transport, name, files, contents(), options)
 
     def import_files(
-        self,
-        name: str,
-        *files: str | os.PathLike[str],
-        refs: Mapping[str, Mapping[str, str | None]] | None = None,
-        keys: Mapping[str, str | Sequence[str]] | None = None,
-        edges: Mapping[str, tuple[str, str]] | None = None,
-        nodes: Collection[str] = (),
-        separator: str | None = None,
-        message: str | None = None,
-        progress: bool | None = None,
+        self, name: str, *files: str | os.PathLike[str], **options: Unpack[ImportOptions]
     ) -> Import:
         """Makes a graph of files, directories or ZIP archives, as ``hedgerow import`` does.
 
-        Tables are treated as by :meth:`import_frames`, whose choices take the names of the files.
+        Tables are treated as by :meth:`import_frames`, whose options take the names of the files.
         Files that describe a graph, such as GML, an edge list or a Cypher script, become a new
-        open graph, or a review of one that exists.
-        ``separator`` is that of the fields in CSV files; by default, their first line shows it.
+        open graph, or are merged with one that exists.
         """
         paths = [each for file in files for each in _files_in(Path(file))]
         if not paths or len({each.name for each in paths}) < len(paths):
@@ -294,51 +244,13 @@ class Client:
 
         names = {each.name: each.name for each in paths}
         stems = {each.stem: each.name for each in paths}
-        choices = _choices(stems | names, refs, keys, edges, nodes)
-        if separator is not None:
-            texts = [each for each in names if not _NOT_CSV.search(each)]
-            if not texts:
-                raise InvalidRequestError(
-                    "A separator is for CSV files, and there is none", code="invalid_request"
-                )
-            for text in texts:
-                choices[text]["separator"] = separator
 
         def contents() -> Iterator[tuple[str, IO[bytes]]]:
             for each in paths:
                 with each.open("rb") as file:
                     yield each.name, file
 
-        return self._import(name, contents(), message or "Import files", progress, choices)
-
-    def _import(
-        self,
-        name: str,
-        files: Iterator[tuple[str, IO[bytes]]],
-        message: str,
-        progress: bool | None,
-        by_file: Mapping[str, Mapping[str, Any]],
-    ) -> Import:
-        try:
-            self.graph(name).info()
-            exists = True
-        except NotFoundError:
-            exists = False
-        address = path("imports", new_key())
-        choices = {"graph": name} if exists else {}
-        try:
-            for file, content in files:
-                part = path("files", file).removeprefix("/v1")
-                self._transport.json(Call("PUT", address + part, choices, content=content))
-            call = Call("POST", address + "/proposal", choices, body={**choices, "files": by_file})
-            proposal = await_written(call, self._transport, f"read {name}", progress)
-            body = {"graph": name, "create": not exists, "message": message}
-            call = Call("POST", address + "/load", choices, body=body, key=new_key())
-            loaded = await_written(call, self._transport, f"import {name}", progress)
-            return build(Import, proposal | loaded)
-        finally:
-            with suppress(HedgerowError):
-                self._transport.json(Call("DELETE", address, choices))
+        return run_import(self._transport, name, stems | names, contents(), options)
 
     def load_dump(
         self, name: str, file: str | os.PathLike[str], *, key: str | None = None

@@ -18,6 +18,7 @@ from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
 from .draft import Draft, drafted
 from .errors import HedgerowError, InvalidRequestError
+from .imports import Datasets
 from .models import (
     Branch,
     Commit,
@@ -222,6 +223,11 @@ class Graph:
             "waitForVectors": wait_for_vectors,
         }
         return self._result(self._query(("gq", "run"), fields, parameters, at, timeout, key))
+
+    @property
+    def datasets(self) -> Datasets:
+        """What the graph remembers of its imports."""
+        return Datasets(self._transport, self.name)
 
     @property
     def stored(self) -> StoredQueries:

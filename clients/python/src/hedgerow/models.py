@@ -306,6 +306,8 @@ class ReviewEffect:
     #: The number of nodes and relationships that were deleted and created again with the same
     #: element id and equal values. They are merged too, but are not in ``counts``.
     recreated: int = 0
+    #: How the merge changes what later imports do, one sentence for each change
+    datasets: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -417,13 +419,40 @@ class Import:
     schema: str = ""
     #: Rows that cannot be loaded as they are
     problems: tuple[RowProblem, ...] = ()
-    #: The id of the review; absent for a new graph, with ``on``, and if no row differs
+    #: The id of the review; absent for a new graph, with ``on``, and if the import changes nothing
     review: str | None = None
     #: In place of tables, for files that describe a graph
     graph: ImportedGraph | None = None
+    #: The number of the files' rows that stay corrected or deleted in the graph
+    kept_edits: int = 0
+    #: The number of rows whose manual edits the files replace
+    overwritten_edits: int = 0
+    #: Whether the mapping or the baseline changes, which needs a commit even if no row does
+    changes_dataset: bool = False
 
     __repr__ = _methods.import_repr
     _repr_html_ = _methods.import_repr_html
+
+
+@dataclass(frozen=True, slots=True)
+class DatasetTable:
+    """The mapping of one table."""
+
+    #: A type or label; empty for the entry that lists the graph files
+    name: str
+    of_nodes: bool
+    #: The properties that identify a node, or a relationship among those with the same ends
+    key: tuple[str, ...]
+    #: The names of the files from which it was imported, at most 1,001
+    files: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Dataset:
+    """A named series of imports."""
+
+    name: str
+    tables: tuple[DatasetTable, ...]
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,185 @@
+"""Imports of files and frames, and the datasets that remember them."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from typing import IO, Any, Literal, TypedDict
+
+from ._json import build
+from ._schemas import schema_text
+from ._transport import Call, Transport, new_key, path
+from .automation import _body
+from .errors import HedgerowError, InvalidRequestError, NotFoundError
+from .models import Commit, Dataset, Import, Resolution
+from .operation import await_written
+
+_NOT_CSV = re.compile(r"\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz|\.zst)?$", re.IGNORECASE)
+
+
+class ImportOptions(TypedDict, total=False):
+    """The keyword arguments of :meth:`Client.import_files` and :meth:`Client.import_frames`.
+
+    The dataset remembers the mapping and how its files are read, so later imports can omit these.
+
+    Attributes:
+        dataset: The series of imports to which the files belong. Default: ``default``.
+        sync: Deletes the rows that the dataset created and that the files now lack.
+        overwrite: Replaces all manual edits of the files' rows.
+        take: Resolves all other conflicts: ``ours`` is the graph, ``theirs`` the files.
+        resolutions: See :meth:`Conflict.take` and :meth:`Conflict.set`.
+        at: A branch of an existing graph that gets the commit, without a review.
+        preview: Reports what would change in an existing graph, and writes nothing.
+        schema: The path of a ``.pg`` file, or a schema text, to use instead of an inferred one.
+        refs: By table and column, what the values refer to: a table, ``table.column``, or
+            ``None`` for nothing. A new type, such as ``Team``, gets a node for each value.
+            ``[Team]`` splits strings such as ``"Reds, Blues"``.
+        rename: By table and column, the name of the property, or ``None`` to omit the column.
+        keys: By table, the columns that identify a row.
+        by: For an open graph, the property that identifies the nodes of each label.
+        edges: The tables whose rows are relationships, with the columns of source and target.
+        nodes: The tables whose rows are nodes, also if each connects two others.
+        repeated: Which of several rows with the same key counts.
+        missing: Whether a reference to an unknown key creates a node, or is skipped.
+        nulls: Words that mean null in every column, also in strings.
+        decimal_mark: For numbers such as 1.605 that can be read both ways.
+        day_first: Whether 01/02/2026 is in February.
+        skip_bad_rows: Omits rows that cannot be read, and counts them in ``problems``.
+        encoding: Of CSV files, such as ``windows-1252``. Default: UTF-8.
+        separator: Of the fields in CSV files. By default, their first line shows it.
+        header: Whether the first line of CSV files names the columns.
+        columns: By table, the column names of a CSV file without a header.
+        message: The message of the commit.
+        progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
+    """
+
+    dataset: str
+    sync: bool
+    overwrite: bool
+    take: Literal["ours", "theirs"]
+    resolutions: Iterable[Resolution]
+    at: str
+    preview: bool
+    schema: str | os.PathLike[str]
+    refs: Mapping[str, Mapping[str, str | None]]
+    rename: Mapping[str, Mapping[str, str | None]]
+    keys: Mapping[str, str | Sequence[str]]
+    by: Mapping[str, str]
+    edges: Mapping[str, tuple[str, str]]
+    nodes: Collection[str]
+    repeated: Literal["first", "last"]
+    missing: Literal["create", "skip"]
+    nulls: Collection[str]
+    decimal_mark: Literal["point", "comma"]
+    day_first: bool
+    skip_bad_rows: bool
+    encoding: str
+    separator: str
+    header: bool
+    columns: Mapping[str, Sequence[str]]
+    message: str
+    progress: bool | None
+
+
+def _names(given: Iterable[str]) -> list[str]:
+    return [given] if isinstance(given, str) else list(given)
+
+
+def file_choices(files: Mapping[str, str], given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
+    """The options that the server takes for each file, by its name."""
+    choices: dict[str, dict[str, Any]] = defaultdict(dict)
+
+    def of(table: str) -> dict[str, Any]:
+        if table not in files:
+            message, fix = f"The import has no table {table!r}", f"name one of {[*files]}"
+            raise InvalidRequestError(message, code="invalid_request", fix=fix)
+        return choices[files[table]]
+
+    for table, targets in given.get("refs", {}).items():
+        of(table)["columns"] = {name: {"refersTo": to or ""} for name, to in targets.items()}
+    for table, names in given.get("rename", {}).items():
+        for column, name in names.items():
+            choice = of(table).setdefault("columns", {}).setdefault(column, {})
+            choice.update({"leftOut": True} if name is None else {"name": name})
+    for option, field in ("keys", "key"), ("edges", "ends"), ("columns", "names"):
+        for table, columns in given.get(option, {}).items():
+            of(table)[field] = _names(columns)
+    for table in _names(given.get("nodes", ())):
+        of(table)["node"] = True
+    csv = {name: given[name] for name in ("encoding", "separator", "header") if name in given}
+    if csv and all(map(_NOT_CSV.search, files.values())):
+        message = f"Cannot use {', '.join(csv)}: it needs a CSV file, and there is none"
+        raise InvalidRequestError(message, code="invalid_request")
+    shared = _body(dayFirst=given.get("day_first"), skipBadRows=given.get("skip_bad_rows") or None)
+    for file in files.values():
+        choices[file].update(shared if _NOT_CSV.search(file) else shared | csv)
+    return {file: choice for file, choice in choices.items() if choice}
+
+
+def run_import(
+    transport: Transport,
+    graph: str,
+    files: Mapping[str, str],
+    contents: Iterable[tuple[str, IO[bytes]]],
+    options: ImportOptions,
+) -> Import:
+    """Sends, proposes and loads ``contents``. ``files`` has the file name of each table."""
+    if unknown := sorted(options.keys() - ImportOptions.__annotations__.keys()):
+        raise TypeError(f"Unknown import option {unknown[0]!r}: see help(hedgerow.ImportOptions)")
+    given = _body(**options)
+    choices = _body(
+        files=file_choices(files, given),
+        on=given.get("at"),
+        schema=schema_text(given["schema"])["schema"] if "schema" in given else None,
+        nulls=_names(given["nulls"]) if "nulls" in given else None,
+        decimalMark=given["decimal_mark"].upper() if "decimal_mark" in given else None,
+        **{name: given[name].upper() for name in ("repeated", "missing") if name in given},
+        **{name: given.get(name) for name in ("dataset", "sync", "by")},
+    )
+    load = _body(
+        graph=graph,
+        on=given.get("at"),
+        policy=given.get("take"),
+        resolutions=[each._json() for each in given.get("resolutions", ())] or None,
+        **{name: given.get(name) for name in ("message", "preview", "overwrite")},
+    )
+    address, route, progress = path("imports", new_key()), {"graph": graph}, given.get("progress")
+    try:
+        transport.json(Call("GET", path("graphs", graph)))
+    except NotFoundError:
+        if "at" in given or given.get("preview"):
+            raise
+        route, load["create"] = {}, True
+    try:
+        for file, content in contents:
+            part = path("files", file).removeprefix("/v1")
+            transport.json(Call("PUT", address + part, route, content=content))
+        call = Call("POST", address + "/proposal", route, body=route | choices)
+        proposal = await_written(call, transport, f"read {graph}", progress)
+        call = Call("POST", address + "/load", route, body=load, key=new_key())
+        return build(Import, proposal | await_written(call, transport, f"import {graph}", progress))
+    finally:
+        with suppress(HedgerowError):
+            transport.json(Call("DELETE", address, route))
+
+
+class Datasets:
+    """The datasets of one graph: named series of imports, which are versioned with its branches."""
+
+    def __init__(self, transport: Transport, graph: str) -> None:
+        self._transport = transport
+        self._graph = graph
+
+    def list(self, at: str = "main") -> tuple[Dataset, ...]:
+        """The datasets of a branch, ordered by name."""
+        call = Call("GET", path("graphs", self._graph, "datasets"), {"on": at})
+        return tuple(build(Dataset, each) for each in self._transport.json(call)["datasets"])
+
+    def delete(self, name: str, *, at: str = "main", key: str | None = None) -> Commit:
+        """Deletes the mapping and the baseline of a dataset, as one commit. Its rows stay."""
+        address = path("graphs", self._graph, "datasets", name)
+        call = Call("DELETE", address, {"on": at}, key=key or new_key())
+        return build(Commit, self._transport.json(call))
