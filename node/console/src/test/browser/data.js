@@ -1,7 +1,7 @@
 /** Brings data in and changes it: imports of files, edits of rows, branches and history, in the session of `console.js`. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { api, checkView, link, page, step } from "./browser.js";
+import { api, checkAccessibility, checkView, link, page, step } from "./browser.js";
 
 const csv = (name, text) => ({ name, mimeType: "text/csv", buffer: Buffer.from(text) });
 const CLIENTS = csv("clients.csv", "client_no,full_name,city\nC1,Ada,Bonn\nC2,Bob,Kiel\nC3,Eve,Bonn\n");
@@ -53,6 +53,10 @@ async function newerFilesBecomeAReview() {
     await page.goto(link("/g/clients"));
     await page.getByRole("button", { name: "Import files" }).waitFor();
     await files.setInputFiles([NEWER]);
+    // the dataset remembers that the column was left out
+    await page.getByText("1 Client inserted", { exact: true }).waitFor();
+    await page.getByLabel("Load the column city").check();
+    await page.getByText("1 Client inserted, 1 Client updated").waitFor();
     await page.getByRole("button", { name: "Review the changes" }).click();
     await page.getByRole("button", { name: "Merge 2 changes" }).waitFor();
     await page.goto(link("/"));
@@ -70,6 +74,52 @@ async function newerFilesBecomeAReview() {
     await orders.getByLabel("Property of client_no").waitFor();
     await orders.getByLabel("Reference of client_no").selectOption("refers to Client");
     await orders.getByLabel("Relationship of client_no").waitFor();
+}
+
+async function newerFilesAreMergedWithEdits() {
+    const query = (cypher) => api("POST", "/v1/graphs/towns/query", { cypher });
+    const send = async (path, rows) => {
+        await page.goto(link(path));
+        await page.getByRole("button", { name: "Import files" }).waitFor();
+        await files.setInputFiles([csv("towns.csv", `id,name\n${rows}\n`)]);
+    };
+    await send("/", "1,Bon\n2,Kil\n3,Ulm");
+    await page.getByRole("button", { name: "Load 3 rows" }).click();
+    await page.getByRole("heading", { name: "Query towns" }).waitFor({ state: "attached" });
+    await query("MATCH (a {id: 1}), (b {id: 2}) SET a.name = 'Bonn', b.name = 'Kiel'");
+    const conflict = page.getByRole("group", { name: /^Conflict/ });
+    const review = page.getByRole("button", { name: "Review the changes" });
+
+    await send("/g/towns", "1,Bon\n2,Kyl");
+    await conflict.waitFor();
+    assert.ok(await review.isDisabled());
+    await page.getByText("Import options").click();
+    await checkAccessibility("import with a conflict");
+
+    await send("/g/towns", "1,Bon\n2,Kyl");
+    await page.getByLabel("Manual edits").selectOption("Overwrite all manual edits");
+    await page.getByText("Manual edits overwritten: 2 rows").waitFor();
+    await page.getByLabel("Sync:").check();
+    await page.getByLabel("Manual edits").selectOption({ index: 0 });
+    await conflict.getByRole("button", { name: /The files/ }).click();
+    await conflict.getByRole("button", { name: /^Resolve/ }).click();
+    await page.getByText("1 Town updated, 1 Town deleted").waitFor();
+    await page.getByText("Manual edits kept: 1 row").waitFor();
+    await review.click();
+    await page.getByRole("button", { name: "Merge 2 changes" }).waitFor();
+
+    await api("POST", "/v1/graphs/towns/branches", { name: "forget" });
+    await api("DELETE", "/v1/graphs/towns/datasets/default?on=forget");
+    const { id } = await api("POST", "/v1/graphs/towns/reviews", { from: "forget" });
+    await page.goto(link(`/g/towns/reviews/${id}`));
+    await page
+        .locator("#datasets")
+        .getByText(/default/)
+        .first()
+        .waitFor();
+    await page.getByRole("button", { name: "Merge the dataset changes" }).waitFor();
+    await page.goto("about:blank");
+    await api("DELETE", "/v1/graphs/towns");
 }
 
 /** Replaces the value of a cell, by keys. */
@@ -176,6 +226,7 @@ export async function dataSteps() {
     await step("files become a graph as the user corrects them", filesBecomeAGraph);
     await step("a script becomes an open graph", scriptBecomesAnOpenGraph);
     await step("newer files become a review", newerFilesBecomeAReview);
+    await step("newer files are merged with edits", newerFilesAreMergedWithEdits);
     await step("rows are edited in place and committed together", rowsAreEditedTogether);
     await step("an edit of a protected branch opens a review", protectedBranchGetsAReview);
     await step("branches and commits show their changes", branchesAndCommitsShowTheirChanges);

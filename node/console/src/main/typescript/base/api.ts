@@ -734,6 +734,29 @@ export interface Credentials {
     password: string;
 }
 
+/** A named series of imports. */
+export interface Dataset {
+    name: string;
+    tables: DatasetTable[];
+}
+
+/** The mapping of one table. */
+export interface DatasetTable {
+    /** A type or label; empty for the entry that lists the graph files */
+    name: string;
+    ofNodes: boolean;
+    /** The properties that identify a node, or a relationship among those with the same ends */
+    key: string[];
+    /** The names of the files from which it was imported, at most 1,001 */
+    files: string[];
+}
+
+/** All datasets of a branch, ordered by name. Imports create at most 100. */
+export interface Datasets {
+    graph: string;
+    datasets: Dataset[];
+}
+
 /** A decision about a conflict; `take: none` withdraws it. */
 export interface DecideConflict {
     /** The id of the conflict */
@@ -1163,7 +1186,7 @@ export interface ImportChoices {
     graph?: string;
     /** Decisions by the name of the file. Those for a ZIP archive say how its files are written */
     files?: Record<string, FileChoice>;
-    /** Which of several rows with the same key counts */
+    /** Which of several rows with the same key counts. Without it, a new graph takes the last one, and an existing graph rejects rows that differ */
     repeated?: "FIRST" | "LAST";
     /** What happens to a reference without a node: it is created with its key, or the relationship is left out */
     missing?: "CREATE" | "SKIP";
@@ -1171,7 +1194,7 @@ export interface ImportChoices {
     on?: string;
     /** A schema to use. For a new graph, what it lacks is left out. With `graph`, it takes the place of the graph's schema, and gets what is new in the files */
     schema?: string;
-    /** Whether the load deletes the rows that the files lack, in the types that they have */
+    /** Whether the load deletes the rows that this dataset has created and that its files now lack, in the tables that are sent */
     sync?: boolean;
     /** Words that mean null in every column, also in strings */
     nulls?: string[];
@@ -1179,10 +1202,10 @@ export interface ImportChoices {
     decimalMark?: "POINT" | "COMMA";
     /** The number of files that the caller has sent. If the server has another number, as after a failover, the request fails with `not_found` */
     sent?: number;
-    /** For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The graph remembers it */
+    /** For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The dataset remembers it */
     by?: Record<string, string>;
-    /** For files that describe a graph, the name under which the graph remembers their labels and types for a later sync; by default that of the first file or archive */
-    source?: string;
+    /** Names the series of imports to which the files belong. It stores their mapping, and the values last read from them as the base of the next merge */
+    dataset?: string;
 }
 
 /** An import whose files were deleted. */
@@ -1206,8 +1229,6 @@ export interface ImportProposal {
     problems: RowProblem[];
     /** The problems by which a load would drop or guess values */
     losses: RowProblem[];
-    /** The types whose rows are identified by their position in a file */
-    positional: string[];
     /** Files without rows, and those for which the schema has no type */
     unused: string[];
     /** Cypher queries for the graph, the best ones first */
@@ -1359,15 +1380,27 @@ export interface LoadImport {
     message?: string;
     /** A branch that gets the rows directly. If the proposal was for it, its schema gets what that needs */
     on?: string;
-    /** With `on`: whether the server only reports the changes, and keeps the files */
+    /** Whether the server only reports the changes, and keeps the files */
     preview?: boolean;
+    /** Whether the files replace all manual edits of their rows, and the dataset takes ownership of these rows */
+    overwrite?: boolean;
+    /** Resolves the conflicts that `resolutions` does not name: `ours` keeps the graph's side, and `theirs` takes that of the files */
+    policy?: "manual" | "ours" | "theirs";
+    /** For single conflicts, as in a merge */
+    resolutions?: Resolution[];
 }
 
 /** The result of a load, with the id of the review that it opened. */
 export interface LoadedImport {
     written: WriteResult;
-    /** The id of the review; absent for a new graph, with `on`, and if no row differs */
+    /** The id of the review; absent for a new graph, with `on`, and if the import changes nothing */
     review?: string;
+    /** The number of the files' rows that stay corrected or deleted in the graph */
+    keptEdits: number;
+    /** The number of rows whose manual edits the files replace */
+    overwrittenEdits: number;
+    /** Whether the mapping or the baseline changes, which needs a commit even if no row does */
+    changesDataset: boolean;
 }
 
 /** The materialization lock of a graph. Only its holder changes releases. */
@@ -2445,6 +2478,8 @@ export interface ReviewEffect {
     objection?: string;
     /** How the merge changes the schema */
     schema: SchemaChange[];
+    /** How the merge changes what later imports do, one sentence for each change */
+    datasets: string[];
     /** Names of the graph's queries that run now, and would fail after the merge */
     brokenQueries: string[];
     /** The first 100 branches besides `from`, live or deleted, whose commits the merge brings */
@@ -2527,7 +2562,7 @@ export interface Row {
 
 /** Rows that cannot be loaded as they are, and what happens to them. */
 export interface RowProblem {
-    kind: "REPEATED_KEY" | "CREATED_NODE" | "KEPT_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "POSSIBLE_NODES" | "SHORT_ROW" | "DROPPED_EDGE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
+    kind: "REPEATED_KEY" | "CREATED_NODE" | "NO_NODE" | "NO_END" | "NO_KEY" | "UNCLEAR_NUMBER" | "MIXED_CURRENCIES" | "NOT_FINITE" | "TRIMMED_KEY" | "POSSIBLE_REFERENCE" | "POSSIBLE_NODES" | "SHORT_ROW" | "DROPPED_EDGE" | "UNCLEAR_DATE" | "NO_HEADER" | "UNCLEAR_HEADER" | "BAD_ROW" | "SEVERAL_LABELS" | "UNDIRECTED" | "MARKUP";
     /** The names of the files */
     table: string;
     /** The column, or the columns of a key */

@@ -128,6 +128,7 @@ export function Failure({ error, retry }: { error: Error; retry?: () => void }) 
                         {details.map((each, index) => (
                             <li key={index}>
                                 <code>{each.place}</code> {each.problem}
+                                {each.fix && ` (${each.fix})`}
                             </li>
                         ))}
                     </ul>

@@ -1,5 +1,5 @@
 /** Requests to the REST API of the node that served the page. */
-import type { Problem as ProblemDocument, Violation } from "./api";
+import type { Conflict, Problem as ProblemDocument, Violation } from "./api";
 import { answered, lost, setSignedOut } from "./connection";
 import { sessionHeader } from "./secret";
 
@@ -9,6 +9,7 @@ export class Problem extends Error {
     readonly status: number;
     readonly context: Record<string, unknown>;
     readonly violations: Violation[];
+    readonly conflicts: Conflict[];
 
     constructor(status: number, document: Partial<ProblemDocument>) {
         super(document.detail ?? document.title ?? `The server answered with status ${status}`);
@@ -16,6 +17,7 @@ export class Problem extends Error {
         this.status = status;
         this.context = document.context ?? {};
         this.violations = document.violations ?? [];
+        this.conflicts = document.conflicts ?? [];
     }
 }
 

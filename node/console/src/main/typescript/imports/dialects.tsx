@@ -1,17 +1,18 @@
 /** How each file is written. It is there without a proposal too, because a wrong encoding prevents one. */
+import type { ReactNode } from "react";
 import type { FileChoice } from "../base/api";
 
 type Setting = "encoding" | "separator" | "header" | "dayFirst" | "skipBadRows";
 
-/** The first option of each is the default. */
+/** The first option of each sends nothing, so the choice of an earlier import applies. */
 const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean)?][] }[] = [
     {
         name: "encoding",
         label: "Encoding",
         onlyCsv: true,
         options: [
-            ["UTF-8"],
-            ...["windows-1250", "windows-1251", "windows-1252", "GB18030", "Shift_JIS"].map(
+            ["Default encoding"],
+            ...["UTF-8", "windows-1250", "windows-1251", "windows-1252", "GB18030", "Shift_JIS"].map(
                 (each): [string, string] => [each, each],
             ),
         ],
@@ -51,16 +52,18 @@ export function Dialects({
     files,
     choices,
     open,
+    children,
     choose,
 }: {
     files: File[];
     choices: Record<string, FileChoice>;
     open: boolean;
+    children: ReactNode;
     choose: (file: string, choice: FileChoice) => void;
 }) {
     return (
         <details className="import-dialects" open={open}>
-            <summary>Reading options</summary>
+            <summary>Import options</summary>
             {files.map(({ name: file }) => (
                 <p key={file}>
                     <b>{file}</b>
@@ -82,6 +85,7 @@ export function Dialects({
                     ))}
                 </p>
             ))}
+            {children}
         </details>
     );
 }

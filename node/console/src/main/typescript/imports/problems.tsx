@@ -17,7 +17,7 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
         case "REPEATED_KEY":
             return [
                 `${plural(rows, "row")} with the ${column} of another row, ${some}`,
-                "One row of each key is loaded.",
+                "If they differ, choose which one counts.",
             ];
         case "CREATED_NODE":
             return [
@@ -25,8 +25,6 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
                 `The import creates ${plural(created, `${type} node`)} with only a key.`,
                 { text: "Leave these relationships out", choice: { missing: "SKIP" } },
             ];
-        case "KEPT_NODE":
-            return [`${plural(rows, `${type} node`)} with only a key, ${some}`, "They stay, with their relationships."];
         case "NO_NODE":
             return [
                 `${plural(rows, "row")} with a ${column} that no ${type} has, ${some}`,
@@ -60,12 +58,12 @@ function described({ kind, column, type, rows, created, examples }: RowProblem):
         case "UNCLEAR_DATE":
             return [
                 `${column} has dates that can begin with the day or the month`,
-                "It stays text, unless a reading option decides.",
+                "It stays text, unless an import option decides.",
             ];
         case "NO_HEADER":
-            return ["the first line looks like the others", "It is read as a row, unless a reading option decides."];
+            return ["the first line looks like the others", "It is read as a row, unless an import option decides."];
         case "UNCLEAR_HEADER":
-            return ["the first line can be a row", "It is read as the header, unless a reading option decides."];
+            return ["the first line can be a row", "It is read as the header, unless an import option decides."];
         case "BAD_ROW":
             return [`${plural(rows, "row")} cannot be read, ${some}`, "They are left out."];
         case "SEVERAL_LABELS":
@@ -109,13 +107,14 @@ export function Problems({
     choices: Choices;
     choose: (choice: Partial<Choices>) => void;
 }) {
+    const repeated = choices.repeated ?? (choices.graph === undefined ? "LAST" : undefined);
     return (
         <div className="list import-problems">
             {problems.map((problem) => {
                 const [what, result, other] = described(problem);
                 const repeats = problem.kind === "REPEATED_KEY";
                 const decision: Decision | undefined = repeats
-                    ? choices.repeated === "LAST"
+                    ? repeated === "LAST"
                         ? { text: "Load the first row", choice: { repeated: "FIRST" } }
                         : { text: "Load the last row", choice: { repeated: "LAST" } }
                     : problem.kind === "POSSIBLE_NODES"
@@ -127,7 +126,7 @@ export function Problems({
                         <p>
                             <b>{problem.table}</b>: {what}.{" "}
                             <span className="muted">
-                                {repeats ? `Of these, the ${choices.repeated.toLowerCase()} row counts.` : result}
+                                {repeats && repeated ? `Of these, the ${repeated.toLowerCase()} row counts.` : result}
                             </span>
                         </p>
                         {decision && (

@@ -2,19 +2,14 @@
  * An import of files. The node keeps what it has received for a while; this page keeps the files, and sends them again
  * to a node that does not have them.
  */
-import type { FileChoice, ImportProposal, LoadedImport } from "../base/api";
+import type { FileChoice, ImportChoices, ImportProposal, LoadImport, LoadedImport } from "../base/api";
 import { count } from "../base/format";
 import { answered, lost, setSignedOut } from "../base/connection";
 import { NoAnswer, Problem, newKey, request, send } from "../base/request";
 import { sessionHeader } from "../base/secret";
 
 /** What the user decides instead of the node. */
-export interface Choices {
-    graph?: string;
-    files: Record<string, FileChoice>;
-    repeated: "FIRST" | "LAST";
-    missing: "CREATE" | "SKIP";
-}
+export type Choices = ImportChoices & { files: Record<string, FileChoice> };
 
 export interface Progress {
     text: string;
@@ -148,25 +143,26 @@ export class ImportRun {
         );
     }
 
-    /** Loads what the last proposal showed. A node without it makes it again first. */
+    /** Loads or previews what the last proposal showed. A node without it makes it again first. */
     async load(
         choices: Choices,
-        target: { graph: string; create: boolean },
+        target: LoadImport,
         rows: number,
         onProgress: OnProgress,
         signal: AbortSignal,
     ): Promise<LoadedImport> {
         const names = this.files.map((file) => file.name).join(", ");
         const body = { ...target, message: `Import ${names}`.slice(0, 200) };
+        const action = target.preview ? "Comparing" : "Loading";
         const load = async () => {
-            onProgress({ text: "Loading the rows", done: 0, total: rows });
+            onProgress({ text: `${action} the rows`, done: 0, total: rows });
             const response = await send("POST", `${this.path}/load${this.query}`, {
                 body,
                 accept: "text/event-stream",
                 signal,
             });
             return result<LoadedImport>(response, ({ done, total, unit, text }) =>
-                onProgress({ text: "Loading", done, total, step: unit, detail: `${count(done)} ${unit}, ${text}` }),
+                onProgress({ text: action, done, total, step: unit, detail: `${count(done)} ${unit}, ${text}` }),
             );
         };
         try {

@@ -87,7 +87,11 @@ function Column({
     const isFixed = known?.properties.some((each) => each.name === property?.property) ?? false;
     const isKey = property !== undefined && table.key.includes(property.property);
     const target = choice.refersTo ?? reference?.target ?? "";
-    const isLeftOut = choice.leftOut ?? false;
+    // The dataset remembers a column that was left out, until the column gets a name.
+    const isRead =
+        property || table.references.some((each) => each === reference || each.column.split("+").includes(column));
+    const wasLeftOut = choice.leftOut === undefined && !isRead && !table.declared && !table.leftOut.includes(column);
+    const isLeftOut = choice.leftOut ?? wasLeftOut;
     const isNew = (type: string) => type !== "" && !targets.includes(type);
     return (
         <th scope="col" className={isLeftOut ? "left-out" : ""}>
@@ -97,7 +101,7 @@ function Column({
                         type="checkbox"
                         checked={!isLeftOut}
                         aria-label={`Load the column ${column}`}
-                        onChange={() => choose({ ...choice, leftOut: !isLeftOut })}
+                        onChange={() => choose({ ...(wasLeftOut && { name: column }), ...choice, leftOut: !isLeftOut })}
                     />
                     {column}
                 </label>

@@ -1,18 +1,22 @@
 /** Files on their way into a graph: the proposal of the node, the corrections of the user, and the load. */
 import { useEffect, useRef, useState } from "react";
 import { Check } from "lucide-react";
-import type { ImportProposal } from "../base/api";
+import type { Decision, ImportProposal, LoadImport, LoadedImport, ReviewConflict } from "../base/api";
 import { client, useGraphs, useSchema } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Failure, Placeholder } from "../base/parts";
 import { go } from "../base/place";
+import { Problem } from "../base/request";
 import { hue } from "../base/values";
 import { Page } from "../frame";
 import { openQueries } from "../query/tabs";
 import { ask } from "../query/run";
+import { ConflictSection } from "../reviews/conflicts";
 import { Dialects, withDialect } from "./dialects";
 import { ImportButton, chosenFiles, forgetFiles } from "./files";
 import { GraphCard } from "./graph";
+import { POLICIES, type Policy, Preview, changesAnything, resolutions } from "./merge";
+import { Options } from "./options";
 import { Problems } from "./problems";
 import { type Choices, ImportRun, type Progress } from "./run";
 import { TableCard } from "./table";
@@ -77,14 +81,14 @@ function NoFiles({ onFiles }: { onFiles: (files: Iterable<File>) => void }) {
 }
 
 /** The state of one import. Requests of the node follow the choices of the user. */
-function useImport(files: File[], graph: string | undefined) {
+function useImport(files: File[], graph: string | undefined, policy: Policy) {
     const [choices, setChoices] = useState<Choices>({
         ...(graph === undefined ? {} : { graph }),
         files: {},
-        repeated: "LAST",
-        missing: "CREATE",
     });
     const [proposal, setProposal] = useState<ImportProposal | null>(null);
+    const [preview, setPreview] = useState<LoadedImport>();
+    const [conflicts, setConflicts] = useState<ReviewConflict[]>([]);
     const [progress, setProgress] = useState<Progress | null>(null);
     const [error, setError] = useState<Error | null>(null);
     const run = useRef<ImportRun>(null);
@@ -120,16 +124,51 @@ function useImport(files: File[], graph: string | undefined) {
             void created.end().catch(() => undefined);
         };
     }, [files, graph]);
-    useEffect(() => {
-        if (files.length > 0) {
-            void act(async (importRun, signal) => setProposal(await importRun.propose(choices, setProgress, signal)));
+    /** Conflicts are no failure of the page: they join those that the user has decided. */
+    const merge = async (options: LoadImport, decided: ReviewConflict[], rows: number, signal: AbortSignal) => {
+        try {
+            const body = { ...options, ...POLICIES[policy], resolutions: resolutions(decided) };
+            return await run.current!.load(choices, body, rows, setProgress, signal);
+        } catch (failure) {
+            if (!(failure instanceof Problem) || failure.conflicts.length === 0) {
+                throw failure;
+            }
+            const open = new Set(failure.conflicts.map((each) => each.id));
+            setConflicts([
+                ...decided.filter((each) => !open.has(each.conflict.id)),
+                ...failure.conflicts.map((conflict) => ({ conflict })),
+            ]);
+            setPreview(undefined);
+            return undefined;
         }
-    }, [files, choices]);
-    return { choices, setChoices, proposal, progress, setProgress, error, act, run, control };
+    };
+    const compare = async (decided: ReviewConflict[], signal: AbortSignal) => {
+        if (graph !== undefined && decided.every((each) => each.decision)) {
+            setPreview(await merge({ graph, preview: true }, decided, 0, signal));
+        }
+    };
+    const decide = (item: ReviewConflict, chosen: Partial<Decision>) => {
+        const decision: Decision = { take: "value", actor: "", at: "", ...chosen };
+        const decided = conflicts.map((each) => (each === item ? { ...each, decision } : each));
+        setConflicts(decided);
+        setPreview(undefined);
+        void act((_, signal) => compare(decided, signal));
+    };
+    useEffect(() => {
+        setPreview(undefined);
+        setConflicts([]);
+        void act(async (importRun, signal) => {
+            setProposal(await importRun.propose(choices, setProgress, signal));
+            await compare([], signal);
+        });
+    }, [files, choices, policy]);
+    return { choices, setChoices, proposal, preview, conflicts, decide, merge, progress, error, act, run, control };
 }
 
 function Import({ files, graph }: { files: File[]; graph: string | undefined }) {
-    const { choices, setChoices, proposal, progress, setProgress, error, act, run, control } = useImport(files, graph);
+    const [policy, setPolicy] = useState<Policy>("Keep manual edits, and ask about conflicts");
+    const { choices, setChoices, proposal, preview, conflicts, decide, merge, progress, error, act, run, control } =
+        useImport(files, graph, policy);
     const known = useSchema(graph ?? "", undefined, graph !== undefined).data;
     const typeOf = (name: string) => [...(known?.nodes ?? []), ...(known?.edges ?? [])].find((e) => e.name === name);
     const graphs = useGraphs().data?.graphs ?? [];
@@ -139,6 +178,8 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const rows = proposal?.graph
         ? proposal.graph.nodes + proposal.graph.relationships
         : (proposal?.tables.reduce((sum, each) => sum + each.rows, 0) ?? 0);
+
+    const hasWork = graph === undefined ? rows > 0 || proposal?.graph : preview && changesAnything(preview);
 
     const nodes = proposal?.tables.filter((each) => each.ends.length === 0 && each.key.length === 1) ?? [];
     const targets = [
@@ -159,7 +200,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const load = async () => {
         setLoading(true);
         const target = graph === undefined ? { graph: name, create: true } : { graph, create: false };
-        const loaded = await act((importRun, signal) => importRun.load(choices, target, rows, setProgress, signal));
+        const loaded = await act((_, signal) => merge(target, conflicts, rows, signal));
         setLoading(false);
         if (!loaded) {
             return;
@@ -194,13 +235,53 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         <>
             {progress && <Running progress={progress} cancel={() => void cancel()} />}
             {error && <Failure error={error} retry={() => setChoices({ ...choices })} />}
-            {!loading && !proposal?.graph && (
+            <div hidden={loading}>
                 <Dialects
-                    files={files}
+                    files={proposal?.graph ? [] : files}
                     choices={choices.files}
                     open={error !== null}
                     choose={(file, choice) => setChoices({ ...choices, files: { ...choices.files, [file]: choice } })}
-                />
+                >
+                    <Options
+                        choices={choices}
+                        takesKeys={Boolean(known?.open ?? proposal?.graph)}
+                        hasTables={!proposal?.graph}
+                        onChange={setChoices}
+                    />
+                </Dialects>
+            </div>
+            {graph !== undefined && (
+                <fieldset className="import" disabled={loading}>
+                    <section className="card import-graph" aria-label="Changes">
+                        <p>
+                            <select
+                                aria-label="Manual edits"
+                                onChange={(event) => setPolicy(event.target.value as Policy)}
+                            >
+                                {Object.keys(POLICIES).map((each) => (
+                                    <option key={each}>{each}</option>
+                                ))}
+                            </select>
+                            <label>
+                                <input
+                                    type="checkbox"
+                                    onChange={(event) => setChoices({ ...choices, sync: event.target.checked })}
+                                />{" "}
+                                Sync: delete imported rows that the files now lack
+                            </label>
+                        </p>
+                        {preview && <Preview preview={preview} />}
+                    </section>
+                    {!loading && (
+                        <ConflictSection
+                            {...{ graph, conflicts, decide }}
+                            branches={{ from: "The files", into: "main" }}
+                            schema={known}
+                            total={conflicts.length}
+                            more={null}
+                        />
+                    )}
+                </fieldset>
             )}
             {!proposal && progress && <Placeholder lines={6} />}
             {proposal && (
@@ -256,7 +337,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                         )}
                         <Button
                             primary
-                            disabled={name === "" || isTaken || progress !== null || (rows === 0 && !proposal.graph)}
+                            disabled={name === "" || isTaken || progress !== null || !hasWork}
                             onClick={() => void load()}
                         >
                             <Check /> {graph === undefined ? `Load ${plural(rows, "row")}` : "Review the changes"}
@@ -267,7 +348,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                                 ? "There is a graph with this name. Open it, and drop the files there to change it."
                                 : graph === undefined
                                   ? "All rows are one commit."
-                                  : `${count(rows)} rows go to a branch. ${graph} changes when you merge it.`}
+                                  : `The changes go to a branch. ${graph} changes when you merge it.`}
                         </span>
                     </div>
                 </fieldset>

@@ -9,7 +9,7 @@ import { newKey, request } from "../base/request";
 import { caption, hue, text } from "../base/values";
 import { brief } from "../query/vector";
 import { isSingleKey } from "../overlays";
-import { type Take, decide } from "./data";
+import type { Take } from "./data";
 import { isTypable, parsed, parsedLike } from "./input";
 import { differing } from "./neighbourhood";
 import { Text, escaped } from "./text";
@@ -126,14 +126,14 @@ function SideButton({
 
 interface ConflictOptions {
     graph: string;
-    id: string;
+    /** `from` only names their side if there is no `onCommitted`. */
     branches: { from: string; into: string };
     schema: Schema | undefined;
     isMemory?: boolean;
-    /** Runs the request that stores a decision. */
-    deciding: (store: () => Promise<unknown>) => Promise<void>;
-    /** The reviewer has committed to the branch. */
-    onCommitted: () => void;
+    /** Stores a decision. */
+    decide: (item: ReviewConflict, chosen: { take: Take } | { value: Json }) => Promise<void> | void;
+    /** The reviewer has committed to the branch. An import has none. */
+    onCommitted?: () => void;
 }
 
 /** @param next only for the one conflict that the keys are for */
@@ -142,7 +142,7 @@ function OpenConflict({
     next,
     ...options
 }: ConflictOptions & { item: ReviewConflict; next: (() => void) | undefined }) {
-    const { graph, id, branches, schema, deciding } = options;
+    const { graph, branches, schema, decide } = options;
     const { conflict, decision } = item;
     const [take, setTake] = useState<Take | "value" | null>(decision?.take ?? null);
     const [typed, setTyped] = useState(decision?.take === "value" ? text(decision.value) : "");
@@ -160,19 +160,15 @@ function OpenConflict({
         }
         setBusy(true);
         try {
-            await deciding(() =>
-                decide(
-                    graph,
-                    id,
-                    item,
-                    take !== "value"
-                        ? { take }
-                        : {
-                              value: schema?.open
-                                  ? parsedLike(conflict.ours.value ?? conflict.theirs.value, typed)
-                                  : parsed(schema, type, conflict.property, typed),
-                          },
-                ),
+            await decide(
+                item,
+                take !== "value"
+                    ? { take }
+                    : {
+                          value: schema?.open
+                              ? parsedLike(conflict.ours.value ?? conflict.theirs.value, typed)
+                              : parsed(schema, type, conflict.property, typed),
+                      },
             );
             next?.();
         } catch (failure) {
@@ -264,7 +260,7 @@ function OpenConflict({
                                 Result: <code>{result}</code>
                             </>
                         ) : (
-                            `Until you choose, the merge has the value of ${branches.into}.`
+                            options.onCommitted && `Until you choose, the merge has the value of ${branches.into}.`
                         )}
                     </span>
                 )}
@@ -298,12 +294,14 @@ function Unify({ graph, branches, onCommitted, label }: ConflictOptions & { labe
             .finally(() => setBusy(false));
     };
     return (
-        <>
-            {error && <Failure error={error} />}
-            <Button small primary disabled={busy} onClick={unify}>
-                {label}
-            </Button>
-        </>
+        onCommitted && (
+            <>
+                {error && <Failure error={error} />}
+                <Button small primary disabled={busy} onClick={unify}>
+                    {label}
+                </Button>
+            </>
+        )
     );
 }
 

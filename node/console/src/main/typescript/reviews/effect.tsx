@@ -130,6 +130,25 @@ export function SchemaSection({ changes }: { changes: SchemaChange[] }) {
     );
 }
 
+/** How the merge changes what later imports do. */
+export function DatasetSection({ changes }: { changes: string[] }) {
+    return (
+        changes.length > 0 && (
+            <section id="datasets">
+                <h2>Later imports</h2>
+                <div className="changes">
+                    {changes.map((change) => (
+                        <div key={change} className="schema-change dataset-change">
+                            <span className="sign changed">~</span>
+                            <span>{change}</span>
+                        </div>
+                    ))}
+                </div>
+            </section>
+        )
+    );
+}
+
 export function EffectSections({
     graph,
     from,

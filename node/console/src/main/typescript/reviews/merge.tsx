@@ -120,6 +120,11 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
                     {effect.changedChecks.join(", ")}
                 </Gate>
             )}
+            {effect.datasets.length > 0 && (
+                <Gate tone="changed" icon={<CircleAlert />} title="The merge affects later imports">
+                    Read “Later imports” first.
+                </Gate>
+            )}
             {effect.brokenQueries.length > 0 && (
                 <Gate
                     tone="changed"
@@ -144,12 +149,14 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
 }
 
 /** The number of changes, or what else there is to merge. */
-const mergeText = ({ schema, recreated }: ReviewEffect, changes: number): string =>
-    changes > 0 || schema.length + recreated === 0
+const mergeText = ({ schema, datasets, recreated }: ReviewEffect, changes: number): string =>
+    changes > 0 || schema.length + datasets.length + recreated === 0
         ? `Merge ${plural(changes, "change")}`
         : schema.length > 0
           ? "Merge the schema"
-          : "Merge the equal rows";
+          : datasets.length > 0
+            ? "Merge the dataset changes"
+            : "Merge the equal rows";
 
 /** What a reviewer can answer instead of a merge. */
 type Answer = "return" | "close";

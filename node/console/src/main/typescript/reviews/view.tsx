@@ -8,9 +8,9 @@ import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../ba
 import { Bar } from "../frame";
 import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
-import { type Seen, hasEntries, useComparisons, useConflicts, useGroups, useReview } from "./data";
+import { decide, type Seen, hasEntries, useComparisons, useConflicts, useGroups, useReview } from "./data";
 import { DrawingCard } from "./drawing";
-import { EffectSections, SchemaSection } from "./effect";
+import { DatasetSection, EffectSections, SchemaSection } from "./effect";
 import { Groups, LeftOutSection } from "./groups";
 import { ReviewTabs } from "./tabs";
 import { changedRows } from "./neighbourhood";
@@ -189,13 +189,13 @@ function OpenReview({
                     schema={schema}
                 />
                 <SchemaSection changes={effect.schema} />
+                <DatasetSection changes={effect.datasets} />
                 {conflicts.data && (
                     <ConflictSection
                         graph={graph}
-                        id={review.id}
                         branches={review}
                         schema={schema}
-                        deciding={deciding}
+                        decide={(item, chosen) => deciding(() => decide(graph, review.id, item, chosen))}
                         isMemory={review.standing || hasEntries(groups)}
                         onCommitted={() => void commit()}
                         conflicts={conflicts.data.pages.flatMap((page) => page.conflicts)}
