@@ -187,6 +187,7 @@ final class PageExamplesTest {
     @ValueSource(
             strings = {
                 "data/loading-files",
+                "data/next-release",
                 "data/open-graphs",
                 "search/search",
                 "versions/versions",
