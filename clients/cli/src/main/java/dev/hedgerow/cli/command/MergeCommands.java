@@ -78,8 +78,7 @@ public final class MergeCommands {
             }
             return session.answer(calls.previewMerge(from, into), this::print);
         }
-        List<History.Resolution> resolutions =
-                resolve == null ? List.of() : Conflicts.parsed(resolve);
+        var resolutions = Conflicts.parsed(resolve == null ? List.of() : resolve);
         try {
             WriteResult writeResult =
                     merged(
