@@ -153,7 +153,7 @@ class ImportTest {
         Result refused = run("import", "grid", "meters.csv", "--yes");
 
         assertThat(refused.code()).isNotZero();
-        assertThat(refused.err()).contains("--repeated", "@key(source_file, row_number)");
+        assertThat(refused.err()).contains("--repeated", "another --key");
         write("meters.csv", "id,level", "3,30", "3,31");
         assertThat(run("import", "grid", "meters.csv", "--repeated", "last", "--yes").out())
                 .contains("1 Meter inserted");
