@@ -87,10 +87,10 @@ function Column({
     const isFixed = known?.properties.some((each) => each.name === property?.property) ?? false;
     const isKey = property !== undefined && table.key.includes(property.property);
     const target = choice.refersTo ?? reference?.target ?? "";
-    // The dataset remembers a column that was left out, until the column gets a name.
+    // The dataset remembers a column that was left out.
     const isRead =
         property || table.references.some((each) => each === reference || each.column.split("+").includes(column));
-    const wasLeftOut = choice.leftOut === undefined && !isRead && !table.declared && !table.leftOut.includes(column);
+    const wasLeftOut = !isRead && !table.declared && !table.leftOut.includes(column);
     const isLeftOut = choice.leftOut ?? wasLeftOut;
     const isNew = (type: string) => type !== "" && !targets.includes(type);
     return (
@@ -101,7 +101,7 @@ function Column({
                         type="checkbox"
                         checked={!isLeftOut}
                         aria-label={`Load the column ${column}`}
-                        onChange={() => choose({ ...(wasLeftOut && { name: column }), ...choice, leftOut: !isLeftOut })}
+                        onChange={() => choose({ ...choice, leftOut: !isLeftOut })}
                     />
                     {column}
                 </label>
