@@ -121,7 +121,7 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                     var resolutions = new LinkedHashMap<String, Resolution>();
                     for (ConflictChoice each : merge.resolutions().orElse(List.of())) {
                         resolutions.put(
-                                each.conflict(), MergeResource.choice(each.take(), each.value()));
+                                each.conflict(), ConflictViews.choice(each.take(), each.value()));
                     }
                     String into = Parameters.branch(merge.into());
                     return MergeRequest.of(merge.from(), into, principal.actor())

@@ -139,7 +139,7 @@ final class ImportResource {
         String branch = Parameters.branch(request.on());
         Graph graph =
                 core.authorizer().commit(call.principal(), DELETE_DATASET, request.graph(), branch);
-        String name = DatasetMapping.checkedName(request.dataset());
+        String name = DatasetMapper.checkedName(request.dataset());
         var load =
                 new LoadResource.Load(
                         branch,
@@ -229,7 +229,7 @@ final class ImportResource {
                                         .graph(principal, Privilege.READ, ACTION, graph)
                                         .view(new ViewAddress.Head(Parameters.branch(body.on()))));
         try {
-            var mapping = new DatasetMapping(body, view);
+            var mapping = new DatasetMapper(body, view);
             boolean isCsv =
                     body.files().orElse(Map.of()).values().stream()
                             .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
@@ -274,7 +274,7 @@ final class ImportResource {
             Principal principal,
             GraphFormat format,
             ImportChoices body,
-            DatasetMapping mapping,
+            DatasetMapper mapping,
             ImportFolder folder,
             InputFile.Progress progress) {
         requireNoDecisions(format, body, folder);
@@ -354,7 +354,7 @@ final class ImportResource {
 
     private static ImportProposal proposedTables(
             ImportChoices body,
-            DatasetMapping mapping,
+            DatasetMapper mapping,
             ImportFolder folder,
             InputFile.Progress progress) {
         body.files().orElse(Map.of()).forEach(ImportResource::checkArchive);

@@ -59,11 +59,11 @@ public final class Importer {
     }
 
     /** Ends a load whose merge has open conflicts. */
-    private static final class Conflicting extends RuntimeException {
+    private static final class OpenConflicts extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final transient MergeOutcome.Conflicts conflicts;
 
-        Conflicting(MergeOutcome.Conflicts conflicts) {
+        OpenConflicts(MergeOutcome.Conflicts conflicts) {
             super("conflicts", null, false, false);
             this.conflicts = conflicts;
         }
@@ -90,7 +90,7 @@ public final class Importer {
                     plan.keptEdits,
                     plan.overwrittenEdits,
                     written.counts().total() > 0);
-        } catch (Conflicting e) {
+        } catch (OpenConflicts e) {
             return new ImportRequest.Conflicted(e.conflicts);
         }
     }
@@ -364,7 +364,7 @@ public final class Importer {
             requireValid(rows);
             MergeOutcome.Conflicts open = conflicts.open();
             if (open.total() > 0) {
-                throw new Conflicting(open);
+                throw new OpenConflicts(open);
             }
         }
 

@@ -6,7 +6,6 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowBatch;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
-import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
@@ -26,23 +25,17 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.TextValues;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.schema.Vector;
 import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -59,7 +52,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +79,7 @@ final class OpenFileRows implements FileRows {
     private final TypeRowCodec nodes;
     private final TypeRowCodec relationships;
     private final NewEntities created;
+    private final OpenCells cells;
     private final Violations violations = new LoadViolations(Loader.VIOLATIONS_MAX);
     private final Map<String, List<String>> nodeKeys = new HashMap<>();
     private final Map<String, Set<List<String>>> typeKeys = new HashMap<>();
@@ -166,6 +159,7 @@ final class OpenFileRows implements FileRows {
         }
         nodes = datasets.rows.of(open.nodes().getFirst());
         relationships = datasets.rows.of(open.edges().getFirst());
+        cells = new OpenCells(nodes, violations);
         created = new NewEntities(datasets.context, datasets.rows, datasets.state);
         tables =
                 format instanceof ImportRequest.Format.Tables(Schema schema)
@@ -243,7 +237,7 @@ final class OpenFileRows implements FileRows {
                                         keysOfType(type).iterator().next(),
                                         Set.of()));
                 addEnds(
-                        mention(shape, edge, properties(edge, edge.values())),
+                        mention(shape, edge, cells.properties(edge, edge.values())),
                         Tuple.of(edge.from().getFirst().toString()),
                         Tuple.of(edge.to().getFirst().toString()));
             }
@@ -263,17 +257,8 @@ final class OpenFileRows implements FileRows {
                 Values.encode(properties));
     }
 
-    private OpenValues.ByName properties(Row row, Map<String, @Nullable Object> values) {
-        Property property = nodes.type().shape().property(OpenRow.PROPERTIES);
-        Object raw = values.get(property.name());
-        return (raw instanceof OpenValues.ByName ? raw : value(property, raw, row::place))
-                        instanceof OpenValues.ByName typed
-                ? typed
-                : OpenValues.ByName.EMPTY;
-    }
-
     private void addNode(Row.NodeRow node) {
-        OpenValues.ByName properties = properties(node, node.values());
+        OpenValues.ByName properties = cells.properties(node, node.values());
         List<String> labels = OpenRow.names(node.values().get("labels"));
         List<Tuple> keys = keysOfNode(labels, properties);
         if (keys.isEmpty()) {
@@ -332,7 +317,7 @@ final class OpenFileRows implements FileRows {
         List<RawVector> vectors = List.copyOf(batch.values().values());
         int file = locations.number(batch.file());
         for (int i = 0; i < batch.size(); i++) {
-            Map<String, Object> values = cells(batch, i, columns, vectors);
+            Map<String, Object> values = cells.of(batch, i, columns, vectors);
             var row =
                     new Mention(
                             shape,
@@ -345,70 +330,13 @@ final class OpenFileRows implements FileRows {
                         row,
                         keyOfNode(
                                 edge.from().name(),
-                                cells(batch, i, edge.from().key(), batch.from())),
-                        keyOfNode(edge.to().name(), cells(batch, i, edge.to().key(), batch.to())));
+                                cells.of(batch, i, edge.from().key(), batch.from())),
+                        keyOfNode(
+                                edge.to().name(), cells.of(batch, i, edge.to().key(), batch.to())));
             } else {
                 addMention(keyOfNode(type.name(), values), row);
             }
         }
-    }
-
-    private Map<String, Object> cells(
-            RowBatch batch, int row, List<Property> properties, List<RawVector> vectors) {
-        var values = new HashMap<String, Object>();
-        for (int i = 0; i < properties.size(); i++) {
-            Object value =
-                    value(
-                            properties.get(i),
-                            vectors.get(i).raw(row),
-                            () -> new SourceLocation(batch.file(), batch.lines()[row]));
-            if (value != null) {
-                values.put(properties.get(i).name(), value);
-            }
-        }
-        return values;
-    }
-
-    /** Parses a cell as a typed graph would. Null for no value, and after a violation. */
-    private @Nullable Object value(
-            Property property, @Nullable Object raw, Supplier<SourceLocation> location) {
-        try {
-            return raw == null
-                    ? null
-                    : switch (Values.typed(property, raw, "")) {
-                        // A vector would round the numbers to 32 bits.
-                        case Values.Typed(Vector _) ->
-                                OpenValues.ofCell(
-                                        raw instanceof String text
-                                                ? TextValues.guessed(text)
-                                                : raw);
-                        case Values.Typed(Object typed) -> typed == null ? null : open(typed);
-                        case Values.Refused(Violation violation) -> {
-                            violations.add(
-                                    location.get().toString(),
-                                    violation.problem(),
-                                    violation.fix());
-                            yield null;
-                        }
-                    };
-        } catch (IllegalArgumentException e) {
-            violations.add(
-                    location.get().toString(),
-                    "the column `%s` cannot be %s".formatted(property.name(), e.getMessage()),
-                    "convert it, or leave it out");
-            return null;
-        }
-    }
-
-    private static Object open(Object typed) {
-        return switch (typed) {
-            case Instant instant -> instant.atZone(ZoneOffset.UTC);
-            case UUID _, Json _ -> typed.toString();
-            case Long _, Double _ -> typed;
-            case Number _ -> OpenValues.ofCell(typed);
-            case List<?> list -> OpenValues.stored(list.stream().map(OpenFileRows::open).toList());
-            default -> typed;
-        };
     }
 
     private Tuple texts(List<String> key, Map<String, Object> values) {
@@ -509,19 +437,7 @@ final class OpenFileRows implements FileRows {
             stored.finish();
         }
         if (!movedNodes.isEmpty()) {
-            baseline.scan(relationships.type())
-                    .forEachRemaining(row -> {
-                        var edge = (Ref.EdgeRef) LoadedRow.ref(row.key());
-                        var moved =
-                                new Ref.EdgeRef(
-                                        edge.type(),
-                                        movedNodes.getOrDefault(edge.from(), edge.from()),
-                                        movedNodes.getOrDefault(edge.to(), edge.to()),
-                                        edge.key());
-                        if (!moved.equals(edge)) {
-                            move.accept(edge, moved);
-                        }
-                    });
+            moveEnds(movedNodes);
         }
         try (var paired = pairEnds(found);
                 var stored = new StoredEntities(datasets.context.loads(), move)) {
@@ -546,6 +462,23 @@ final class OpenFileRows implements FileRows {
         if (!violations.isEmpty()) {
             var _ = violations.rejected().orThrow();
         }
+    }
+
+    /** Lets the imported relationships follow the nodes that have other ids now. */
+    private void moveEnds(Map<Tuple, Tuple> movedNodes) {
+        baseline.scan(relationships.type())
+                .forEachRemaining(row -> {
+                    var edge = (Ref.EdgeRef) LoadedRow.ref(row.key());
+                    var moved =
+                            new Ref.EdgeRef(
+                                    edge.type(),
+                                    movedNodes.getOrDefault(edge.from(), edge.from()),
+                                    movedNodes.getOrDefault(edge.to(), edge.to()),
+                                    edge.key());
+                    if (!moved.equals(edge)) {
+                        baseline.move(edge, moved, out);
+                    }
+                });
     }
 
     private Optional<UUID> find(StoredEntities stored, byte[] key, Mention row) {

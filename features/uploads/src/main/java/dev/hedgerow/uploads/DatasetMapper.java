@@ -57,7 +57,7 @@ import java.util.stream.Stream;
  * <p>Tables always become the rows of a typed schema. A typed graph has that schema itself, and for
  * an open graph the mapping stores it.
  */
-final class DatasetMapping implements StoredRows {
+final class DatasetMapper implements StoredRows {
     private static final String DEFAULT = "default";
     private static final String OTHER_DATASET =
             "Import the files into another dataset with --dataset, or remove this one with 'hedgerow dataset delete'";
@@ -92,7 +92,7 @@ final class DatasetMapping implements StoredRows {
     /**
      * @param graph the branch that gets the rows; empty for a new graph
      */
-    DatasetMapping(ImportChoices choices, Optional<GraphView> graph) {
+    DatasetMapper(ImportChoices choices, Optional<GraphView> graph) {
         this.choices = choices;
         this.graph = graph;
         current = graph.map(GraphView::schema);
@@ -235,7 +235,7 @@ final class DatasetMapping implements StoredRows {
      * refer to.
      */
     private Optional<Schema> declared(List<InputFile> files) {
-        Set<String> sent = files.stream().map(DatasetMapping::typeOf).collect(Collectors.toSet());
+        Set<String> sent = files.stream().map(DatasetMapper::typeOf).collect(Collectors.toSet());
         var declarations = new TreeMap<String, String>();
         for (Dataset dataset : datasets) {
             dataset.tables().stream()
