@@ -7,6 +7,7 @@ import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeOutcome;
@@ -214,7 +215,9 @@ public final class AutomaticMerges {
         require(effect.conflicts() == 0, "It has conflicts");
         require(effect.violations().isEmpty(), "It breaks a constraint");
         require(effect.schema().isEmpty(), "It changes the schema");
-        require(effect.datasets().isEmpty(), "It changes what later imports do");
+        require(
+                effect.datasets().stream().allMatch(Dataset.Consequence::isRoutine),
+                "It changes what later imports do");
         require(
                 types.keySet().stream().noneMatch(Schema::isSystem),
                 "It changes checks or stored queries");

@@ -2,6 +2,7 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review;
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.Violation;
@@ -35,7 +36,7 @@ record Effect(
         Checks.Result checks,
         List<String> changedChecks,
         List<Review.SchemaChange> schema,
-        List<String> datasets,
+        List<Dataset.Consequence> datasets,
         List<String> brokenQueries,
         String changes) {
     public Effect {

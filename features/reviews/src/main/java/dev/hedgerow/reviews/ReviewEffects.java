@@ -7,7 +7,6 @@ import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.Captions;
-import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.stored.GraphQueries;
 import dev.hedgerow.core.stored.SavedQuery;
 import dev.hedgerow.graph.Commit.Difference;
@@ -323,7 +322,7 @@ final class ReviewEffects {
                 Checks.Result.PASSED,
                 Checks.changed(preview, before, all),
                 preview.describedSteps().stream().map(ReviewViews::schemaChange).toList(),
-                preview.datasets().stream().map(ValueTexts::escaped).toList(),
+                preview.datasets(),
                 preview.schemaSteps().isEmpty()
                         ? List.of()
                         : broken(principal, before, preview.schema(), all),

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Review;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.route.ResponseFormats;
+import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
@@ -96,7 +97,10 @@ final class ReviewViews {
                 effect.changedChecks(),
                 objection,
                 effect.schema(),
-                effect.datasets(),
+                effect.datasets().stream()
+                        .map(Dataset.Consequence::sentence)
+                        .map(ValueTexts::escaped)
+                        .toList(),
                 effect.brokenQueries(),
                 others.stream().limit(BRANCHES_MAX).toList(),
                 others.size(),

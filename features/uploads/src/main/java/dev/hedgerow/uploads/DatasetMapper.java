@@ -38,7 +38,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -237,14 +236,23 @@ final class DatasetMapper implements StoredRows {
     private Optional<Schema> declared(List<InputFile> files) {
         Set<String> sent = files.stream().map(DatasetMapper::typeOf).collect(Collectors.toSet());
         var declarations = new TreeMap<String, String>();
-        for (Dataset dataset : datasets) {
-            dataset.tables().stream()
-                    .filter(table ->
-                            !table.declaration().isEmpty()
-                                    && (dataset.name().equals(before.name())
-                                            || (table.isOfNodes() && !sent.contains(table.name()))))
-                    .forEach(table -> declarations.putIfAbsent(table.name(), table.declaration()));
-        }
+        datasets.stream()
+                .skip(1)
+                .flatMap(dataset -> dataset.tables().stream())
+                .filter(table ->
+                        table.isOfNodes()
+                                && !table.declaration().isEmpty()
+                                && !sent.contains(table.name()))
+                .collect(Collectors.groupingBy(Dataset.Table::name))
+                .forEach((label, tables) -> {
+                    // With several keys, nothing says which one a reference has.
+                    if (tables.stream().map(Dataset.Table::key).distinct().count() == 1) {
+                        declarations.put(label, tables.getFirst().declaration());
+                    }
+                });
+        before.tables().stream()
+                .filter(table -> !table.declaration().isEmpty())
+                .forEach(table -> declarations.put(table.name(), table.declaration()));
         return declarations.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -273,7 +281,12 @@ final class DatasetMapper implements StoredRows {
         missing = missing.or(() -> options.flatMap(TableOptions::missing));
         return options.map(each ->
                         each.applyTo(
-                                file, type.orElseThrow(), choices.nulls().isPresent(), isIncluded))
+                                file,
+                                table.orElseThrow(),
+                                schema.orElseThrow(),
+                                type.orElseThrow(),
+                                choices.nulls().isPresent(),
+                                isIncluded))
                 .orElse(file);
     }
 
@@ -326,6 +339,9 @@ final class DatasetMapper implements StoredRows {
                                         proposal.positionalTypes().contains(name)
                                                 ? Identity.POSITION
                                                 : Identity.RELIABLE)));
+        if (syncs && !before.tables().isEmpty()) {
+            prepareSync(proposal);
+        }
         if (graph.isPresent()) {
             // Earlier files have decided the keys and types, and nobody reads the notes of a daily
             // job.
@@ -368,43 +384,127 @@ final class DatasetMapper implements StoredRows {
         Optional<TableOptions> options =
                 table.declared() || files.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(TableOptions.of(table, files, missing, TableOptions.of(old)));
+                        : Optional.of(
+                                TableOptions.of(
+                                        table,
+                                        files,
+                                        missing,
+                                        proposal.dayFirst(type.name()),
+                                        TableOptions.of(old)));
         boolean statesKey = options.filter(TableOptions::statesKey).isPresent();
         boolean isPositional = proposal.positionalTypes().contains(type.name());
         requireKey(table, type, isPositional, statesKey);
-        boolean hasAllFiles = ValueMap.setOf(names).containsAll(old.files());
-        boolean isEdge = type instanceof EdgeType;
-        // A key such as a line number can begin again in each file.
-        boolean isMovable =
-                isEdge
-                        && (isPositional
-                                || (!table.declared()
-                                        && table.key().size() == 1
-                                        && (hasAllFiles
-                                                || table.key()
-                                                        .getFirst()
-                                                        .toLowerCase(Locale.ROOT)
-                                                        .endsWith("id"))));
-        boolean hasOnlyEnds =
-                isEdge && table.key().isEmpty() && !statesKey && Proposal.isInferred(type);
         rules.put(
                 old.name(),
-                new ImportRequest.Table(
-                        isMovable ? Kind.MOVABLE : Kind.ROWS,
-                        table.key(),
-                        isPositional
-                                ? Identity.POSITION
-                                : hasOnlyEnds && !hasAllFiles && !syncs
-                                        ? Identity.ENDS
-                                        : Identity.RELIABLE));
+                rule(
+                        table,
+                        type,
+                        isPositional,
+                        statesKey,
+                        !syncs && !ValueMap.setOf(names).containsAll(old.files())));
+        var properties = new HashMap<>(old.properties());
+        table.columns().forEach(column -> properties.put(column.name(), column.property()));
         put(
                 new Dataset.Table(
-                        !isEdge,
+                        old.isOfNodes(),
                         old.name(),
                         table.key(),
                         files(old, names),
                         old.declaration(),
-                        options.map(TableOptions::json).orElse("")));
+                        options.map(TableOptions::json).orElse(""),
+                        properties,
+                        references(table, old, proposal.schema())));
+        for (InputFile file : files) {
+            if (old.files().isEmpty() && !table.declared() && file.choice().type().isEmpty()) {
+                tableOf(file.name())
+                        .ifPresent(known ->
+                                refusals.add(
+                                        new Violation(
+                                                file.name(),
+                                                "it has other columns than the other files of %s, and would become the type %s"
+                                                        .formatted(known.name(), table.type()),
+                                                "give the files the same columns, or import them one after the other")));
+            }
+        }
+    }
+
+    /**
+     * @param lacksFiles whether rows of files that are not sent stay in the table
+     */
+    private static ImportRequest.Table rule(
+            ProposedTable table,
+            EntityType type,
+            boolean isPositional,
+            boolean statesKey,
+            boolean lacksFiles) {
+        boolean isEdge = type instanceof EdgeType;
+        boolean isMovable =
+                isEdge && (isPositional || (!table.declared() && Proposal.hasOwnId(type)));
+        Identity identity = Identity.RELIABLE;
+        if (isPositional) {
+            identity = Identity.POSITION;
+        } else if (lacksFiles && isMovable) {
+            identity = Identity.FILE;
+        } else if (lacksFiles
+                && isEdge
+                && table.key().isEmpty()
+                && !statesKey
+                && Proposal.isInferred(type)) {
+            identity = Identity.ENDS;
+        }
+        return new ImportRequest.Table(isMovable ? Kind.MOVABLE : Kind.ROWS, table.key(), identity);
+    }
+
+    private Map<String, String> references(ProposedTable table, Dataset.Table old, Schema schema) {
+        var references = new HashMap<>(old.references());
+        for (ProposedTable.Column column : table.columns()) {
+            String edge = references.remove(column.name());
+            if (edge != null
+                    && schema.edge(edge).isPresent()
+                    && table.references().stream()
+                            .noneMatch(each -> each.column().equals(column.name()))) {
+                refusals.add(
+                        new Violation(
+                                table.name(),
+                                "'%s' has the references of %s, whose description no longer names that column"
+                                        .formatted(column.name(), edge),
+                                "restore its @description(\"column %s\"), or drop the edge type"
+                                        .formatted(column.name())));
+            }
+        }
+        if (old.isOfNodes()) {
+            table.references()
+                    .forEach(each ->
+                            references.put(
+                                    each.column(),
+                                    Dataset.nameOf(schema.edge(each.edge()).orElseThrow())));
+        }
+        return references;
+    }
+
+    /** A sync must tell the rows that were removed from those that were not read. */
+    private void prepareSync(Proposal proposal) {
+        proposal.problems().stream()
+                .filter(problem -> problem.kind() == RowProblem.Kind.BAD_ROW)
+                .forEach(problem ->
+                        refusals.add(
+                                new Violation(
+                                        problem.table(),
+                                        "a sync would delete the rows that cannot be read",
+                                        "correct them, or leave --sync out")));
+        List<String> sent = inputs.stream().map(InputFile::name).toList();
+        for (Dataset.Table table : before.tables()) {
+            // A file such as GraphML has no table for a type whose last row is gone.
+            if (table.options().isEmpty()
+                    && !table.name().equals(Dataset.GRAPH_FILES)
+                    && !table.files().isEmpty()
+                    && sent.containsAll(table.files())
+                    && proposal.tables().stream().anyMatch(ProposedTable::declared)) {
+                rules.putIfAbsent(
+                        table.name(),
+                        new ImportRequest.Table(Kind.ROWS, table.key(), Identity.RELIABLE));
+            }
+        }
     }
 
     private void requireKey(
@@ -490,7 +590,9 @@ final class DatasetMapper implements StoredRows {
                             type.key().stream().map(Property::name).toList(),
                             old.files(),
                             Schemas.print(alone),
-                            old.options()));
+                            old.options(),
+                            old.properties(),
+                            old.references()));
         }
         for (Dataset.Table old : before.tables()) {
             if (!old.declaration().isEmpty() && type(schema, old.name()).isEmpty()) {

@@ -7,14 +7,14 @@ import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,9 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * How the files of a table were parsed, which the next import repeats unless it chooses otherwise.
  * Keys, types and references are in the table's type instead. It is stored as JSON.
  *
- * @param properties by column, the property that it has become
- * @param statesType whether a user has chosen the type
- * @param statesKey whether a user has chosen the key
+ * @param chosen which of {@code type} and {@code key} a user has chosen
  */
 record TableOptions(
         Optional<String> encoding,
@@ -37,9 +35,7 @@ record TableOptions(
         Optional<Character> decimalMark,
         Optional<Import.MissingNode> missing,
         List<String> leftOut,
-        Map<String, String> properties,
-        boolean statesType,
-        boolean statesKey) {
+        List<String> chosen) {
 
     static Optional<TableOptions> of(Dataset.Table table) {
         return Optional.of(table.options())
@@ -54,6 +50,7 @@ record TableOptions(
             ProposedTable table,
             List<InputFile> files,
             Optional<Import.MissingNode> missing,
+            Optional<Boolean> dayFirst,
             Optional<TableOptions> earlier) {
         InputFile first = files.getFirst();
         // One file's encoding must not be applied to the others.
@@ -61,26 +58,32 @@ record TableOptions(
                 files.stream().map(InputFile::dialect).allMatch(first.dialect()::equals)
                         ? first.dialect()
                         : InputFile.Dialect.DEFAULT;
-        var properties = new TreeMap<>(earlier.map(TableOptions::properties).orElse(Map.of()));
-        table.columns().forEach(column -> properties.put(column.name(), column.property()));
+
         var leftOut = new TreeSet<>(earlier.map(TableOptions::leftOut).orElse(List.of()));
         files.forEach(file -> leftOut.addAll(file.leftOut()));
         table.columns().forEach(column -> leftOut.remove(column.name()));
         table.references().forEach(reference -> leftOut.remove(reference.column()));
+        var chosen = new ArrayList<String>();
+        first.choice().type().ifPresent(_ -> chosen.add("type"));
+        if (!first.choice().key().isEmpty()
+                || earlier.filter(TableOptions::statesKey).isPresent()) {
+            chosen.add("key");
+        }
         return new TableOptions(
                 dialect.encoding().map(Charset::name),
                 dialect.separator(),
                 dialect.header(),
                 dialect.columns(),
-                dialect.dayFirst(),
+                dialect.dayFirst().or(() -> dayFirst),
                 first.nulls().stream().sorted().toList(),
                 first.decimalMark(),
                 missing,
                 List.copyOf(leftOut),
-                properties,
-                first.choice().type().isPresent(),
-                !first.choice().key().isEmpty()
-                        || earlier.filter(TableOptions::statesKey).isPresent());
+                chosen);
+    }
+
+    boolean statesKey() {
+        return chosen.contains("key");
     }
 
     String json() {
@@ -88,13 +91,19 @@ record TableOptions(
     }
 
     /**
-     * Fills in what the caller has not chosen. A column whose property was dropped is left out.
+     * Fills in what the caller has not chosen. A column whose property or edge type was dropped is
+     * left out.
      *
      * @param statesNulls whether the caller has named the null words, perhaps none
      * @param isIncluded whether the caller has asked for a column
      */
     InputFile applyTo(
-            InputFile file, EntityType type, boolean statesNulls, Predicate<String> isIncluded) {
+            InputFile file,
+            Dataset.Table table,
+            Schema schema,
+            EntityType type,
+            boolean statesNulls,
+            Predicate<String> isIncluded) {
         InputFile.Dialect own = file.dialect();
         var dialect =
                 new InputFile.Dialect(
@@ -116,23 +125,27 @@ record TableOptions(
         leftOut.stream().filter(isOpen).forEach(ignored::add);
         var targets = new HashMap<>(file.targets());
         Set<String> present = read.columns();
-        properties.forEach((column, name) -> {
-            if (isOpen.test(column) && !ignored.contains(column)) {
-                Optional<Property> property =
-                        type.property(name)
-                                .or(() ->
-                                        type.properties().stream()
-                                                .filter(each ->
-                                                        each.renamedFrom()
-                                                                .equals(Optional.of(name)))
-                                                .findFirst());
-                if (property.isEmpty()) {
-                    ignored.add(column);
-                } else if (present.contains(column) && !present.contains(property.get().name())) {
-                    targets.putIfAbsent(property.get().name(), column);
-                }
-            }
-        });
+        table.references()
+                .forEach((column, edge) -> {
+                    if (isOpen.test(column)
+                            && schema.edge(edge).isEmpty()
+                            && !table.properties().containsKey(column)) {
+                        ignored.add(column);
+                    }
+                });
+        table.properties()
+                .forEach((column, name) -> {
+                    if (isOpen.test(column) && !ignored.contains(column)) {
+                        Optional<Property> property = type.property(name);
+                        if (property.isEmpty() && !table.references().containsKey(column)) {
+                            ignored.add(column);
+                        } else if (property.isPresent()
+                                && present.contains(column)
+                                && !present.contains(property.get().name())) {
+                            targets.putIfAbsent(property.get().name(), column);
+                        }
+                    }
+                });
         ignored.removeIf(isIncluded);
         return new InputFile(
                 file.path(),
@@ -141,7 +154,10 @@ record TableOptions(
                 statesNulls ? file.nulls() : ValueMap.setOf(nulls),
                 file.decimalMark().or(() -> decimalMark),
                 new InputFile.TableChoice(
-                        choice.type().or(() -> Optional.of(type.name()).filter(_ -> statesType)),
+                        choice.type()
+                                .or(() ->
+                                        Optional.of(type.name())
+                                                .filter(_ -> chosen.contains("type"))),
                         choice.isNode(),
                         choice.key(),
                         choice.ends(),

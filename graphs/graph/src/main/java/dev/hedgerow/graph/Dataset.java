@@ -1,12 +1,15 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenValues;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** A named series of imports into a branch, with the mapping of each of its tables. */
 public record Dataset(String name, List<Table> tables) {
@@ -25,6 +28,8 @@ public record Dataset(String name, List<Table> tables) {
      * @param files the names of the files from which it was imported, sorted
      * @param declaration for a table of an open graph, its type in the schema language; else empty
      * @param options how its files are parsed, in a form that only the importing feature reads
+     * @param properties by column, the property that it has become, also if that was dropped since
+     * @param references by column, the table of its relationships, likewise
      */
     public record Table(
             boolean isOfNodes,
@@ -32,9 +37,24 @@ public record Dataset(String name, List<Table> tables) {
             List<String> key,
             List<String> files,
             String declaration,
-            String options) {
+            String options,
+            Map<String, String> properties,
+            Map<String, String> references) {
+        /** A table without columns. */
+        public Table(
+                boolean isOfNodes,
+                String name,
+                List<String> key,
+                List<String> files,
+                String declaration,
+                String options) {
+            this(isOfNodes, name, key, files, declaration, options, Map.of(), Map.of());
+        }
+
         public Table {
             key = List.copyOf(key);
+            properties = Collections.unmodifiableMap(new TreeMap<>(properties));
+            references = Collections.unmodifiableMap(new TreeMap<>(references));
             files = files.stream().distinct().sorted().toList();
         }
 
@@ -44,7 +64,21 @@ public record Dataset(String name, List<Table> tables) {
         }
 
         public Table withFiles(List<String> others) {
-            return new Table(isOfNodes, name, key, others, declaration, options);
+            return new Table(
+                    isOfNodes, name, key, others, declaration, options, properties, references);
+        }
+    }
+
+    /**
+     * How a merge changes what later imports do.
+     *
+     * @param isRoutine whether the baseline only changes as the visible rows do, and covers no
+     *     manual edit
+     */
+    public record Consequence(String sentence, boolean isRoutine) implements HeapSize {
+        @Override
+        public long heapBytes() {
+            return 24 + HeapSize.of(sentence);
         }
     }
 

@@ -90,7 +90,12 @@ public record ImportRequest(
         /** The key is a row number, so only a sync that overwrites may change the row. */
         POSITION,
         /** The inferred key is the two ends, and an earlier file had another name. */
-        ENDS
+        ENDS,
+        /**
+         * It is unless its ends differ, because an earlier file had another name and ids can begin
+         * again.
+         */
+        FILE
     }
 
     /** The outcome of an import or its preview. */

@@ -39,7 +39,7 @@ public record MergePreview(
         CommitTimestamp into,
         Schema schema,
         List<DescribedStep> describedSteps,
-        List<String> datasets,
+        List<Dataset.Consequence> datasets,
         Counts counts,
         Counts recreated,
         List<Change> changes,

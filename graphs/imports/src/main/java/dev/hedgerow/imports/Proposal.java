@@ -4,6 +4,7 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.RowConversion.ConvertedRows;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.MappedTables;
+import dev.hedgerow.imports.column.WordNames;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A schema for files of rows, and the rows as nodes and edges of it. */
@@ -179,6 +181,37 @@ public final class Proposal {
                 .flatMap(layout -> layout.ends().stream())
                 .forEach(end -> types.put(end.edge().name(), end.column().shapes().areLists()));
         return types;
+    }
+
+    /**
+     * Whether the dates of a type's table begin with the day; empty unless its values show one
+     * order.
+     */
+    public Optional<Boolean> dayFirst(String type) {
+        List<Boolean> orders =
+                layouts.stream()
+                        .filter(layout -> layout.type().name().equals(type))
+                        .flatMap(layout -> layout.properties().values().stream())
+                        .flatMap(column -> column.format().stream())
+                        .<Boolean>flatMap(format ->
+                                switch (format) {
+                                    case DAY_FIRST, DAY_FIRST_TIME -> Stream.of(true);
+                                    case MONTH_FIRST, MONTH_FIRST_TIME -> Stream.of(false);
+                                    default -> Stream.empty();
+                                })
+                        .distinct()
+                        .toList();
+        return orders.stream().findFirst().filter(_ -> orders.size() == 1);
+    }
+
+    /**
+     * Whether the key of a type is its own id, such as {@code id} or {@code order_id} of orders.
+     */
+    public static boolean hasOwnId(EntityType type) {
+        String own = String.join("", WordNames.words(type.declaredName()));
+        return type.key().size() == 1
+                && String.join("", WordNames.words(type.key().getFirst().name()))
+                        .matches("(?i)id|uuid|" + Pattern.quote(own) + "s?(id|uuid|key|no|number)");
     }
 
     /** Whether an import has proposed a type, and no person has declared it. */

@@ -163,7 +163,7 @@ final class ReferenceSearch {
         }
         List<ColumnProfile> order = draft.profile.columns();
         draft.references.sort(
-                Comparator.comparing(r -> order.indexOf(r.column().parts().getLast())));
+                Comparator.comparingInt(r -> order.indexOf(r.column().parts().getLast())));
     }
 
     private void addComposites(TableDraft draft) {

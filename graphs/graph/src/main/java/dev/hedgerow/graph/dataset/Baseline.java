@@ -382,7 +382,7 @@ public final class Baseline {
                                     : own);
         }
         boolean isOwned =
-                old != null && old.isOwned() == our.isOwned() ? their.isOwned() : our.isOwned();
+                (old != null && old.isOwned() == our.isOwned()) ? their.isOwned() : our.isOwned();
         return new Imported(
                         our.key(),
                         type.encode(RowParts.row(type, merged, type.decode(our.values()))),

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.dataset;
 
+import dev.hedgerow.files.JsonTree;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -10,6 +11,9 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,18 +35,22 @@ import org.jspecify.annotations.Nullable;
 public final class DatasetChanges implements AutoCloseable {
     private static final int TABLES_LISTED = 50;
     private static final int FILES_LISTED = 5;
+    private static final int SETTING_MAX = 600;
 
     private final Datasets before;
     private final Datasets after;
     private final RowMapper rows;
     private final TreeSet<String> mappings = new TreeSet<>();
     private final Map<String, Map<Kind, Found>> found = new TreeMap<>();
+    private final Map<String, Long> routine = new TreeMap<>();
     private long tables;
 
     private enum Kind {
         OWNED("takes ownership of %s. A later sync deletes those that its files lack"),
         FORGOTTEN(
                 "stops tracking or owning %s. A later sync keeps them, and an import can bring deleted ones back"),
+        EDITED(
+                "replaces manual edits with imported values in %s. A later import changes these without a conflict"),
         RECORDED(
                 "records imported values that this merge does not write, for %s. A later import can overwrite the values that equal them, and keeps the others as manual edits");
 
@@ -109,6 +118,9 @@ public final class DatasetChanges implements AutoCloseable {
             found.computeIfAbsent(dataset, _ -> new TreeMap<>())
                     .merge(each, new Found(1, caption), Found::plus);
         });
+        if (kind.isEmpty() && now != null) {
+            routine.merge(dataset, 1L, Long::sum);
+        }
         return kind.isPresent();
     }
 
@@ -141,7 +153,11 @@ public final class DatasetChanges implements AutoCloseable {
                 (isInserted || (old != null && wasOwned == now.isOwned()))
                         && written.containsAll(
                                 RowParts.differing(baseline.parts(ref, old), recorded));
-        return isShown ? Optional.empty() : Optional.of(Kind.RECORDED);
+        Set<Object> edited =
+                RowParts.differing(baseline.parts(ref, old), RowParts.of(type, row.ours()));
+        return isShown
+                ? Optional.of(Kind.EDITED).filter(_ -> !Collections.disjoint(written, edited))
+                : Optional.of(Kind.RECORDED);
     }
 
     private String describe(Ref.NodeRef hidden, Change change) {
@@ -180,20 +196,81 @@ public final class DatasetChanges implements AutoCloseable {
                                                     .formatted(now.files().size() - FILES_LISTED)
                                             : ""));
         }
-        if (old.filter(
-                        each ->
-                                !each.declaration().equals(now.declaration())
-                                        || !each.options().equals(now.options()))
-                .isPresent()) {
+        List<String> settings =
+                changedSettings(old.map(DatasetChanges::settings).orElse(Map.of()), settings(now));
+        if (!settings.isEmpty()) {
             steps.add(
-                    "reads %s with other columns, types or parsing options, so later imports can write other values and a sync can delete other rows"
-                            .formatted(table));
+                    "reads %s with %s, which decides what later imports write and a sync deletes"
+                            .formatted(table, String.join(", ", settings)));
         }
         return steps.isEmpty() ? "maps " + table : String.join("; it ", steps);
     }
 
+    /** How a table is read, as sets by name. Defaults are absent. */
+    private static Map<String, List<?>> settings(Dataset.Table table) {
+        var all = new HashMap<String, List<?>>();
+        if (JsonTree.parse(table.options()).map(JsonTree::root).orElse("")
+                instanceof Map<?, ?> options) {
+            options.forEach((name, value) ->
+                    all.put(
+                            name.toString(),
+                            value instanceof List<?> list
+                                    ? list
+                                    : Stream.ofNullable(value).toList()));
+        } else if (!table.options().isEmpty()) {
+            all.put("options", List.of(table.options()));
+        }
+        all.put(
+                "types",
+                table.declaration()
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> line.length() > 1)
+                        .toList());
+        all.put(
+                "columns",
+                Stream.of(table.properties(), table.references())
+                        .flatMap(each -> each.entrySet().stream())
+                        .map(each ->
+                                each.getKey().equals(each.getValue())
+                                        ? each.getKey()
+                                        : each.getKey() + " as " + each.getValue())
+                        .toList());
+        return all;
+    }
+
+    private static List<String> changedSettings(
+            Map<String, List<?>> before, Map<String, List<?>> after) {
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .sorted()
+                .<String>mapMulti((name, out) -> {
+                    List<?> old = before.getOrDefault(name, List.of());
+                    List<?> now = after.getOrDefault(name, List.of());
+                    if (!old.equals(now)) {
+                        String removed = without(old, now);
+                        String added = without(now, old);
+                        out.accept(
+                                removed.equals(added)
+                                        ? name + " in another order"
+                                        : "%s %s → %s".formatted(name, removed, added));
+                    }
+                })
+                .toList();
+    }
+
+    private static String without(List<?> values, List<?> others) {
+        var rest = new LinkedHashSet<Object>(values);
+        others.forEach(rest::remove);
+        String text = rest.toString();
+        return text.length() <= SETTING_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, SETTING_MAX / 2))
+                        + "… %,d in all]".formatted(rest.size());
+    }
+
     /** One sentence for each change, in a fixed order. */
-    public List<String> sentences() {
+    public List<Dataset.Consequence> consequences() {
         var sentences = new ArrayList<String>();
         found.forEach((dataset, kinds) ->
                 kinds.forEach((kind, each) ->
@@ -215,7 +292,15 @@ public final class DatasetChanges implements AutoCloseable {
                     "%,d more mappings change, which can make a later sync delete rows: compare 'hedgerow dataset list' of both branches."
                             .formatted(tables - mappings.size()));
         }
-        return sentences;
+        var all = new ArrayList<Dataset.Consequence>();
+        sentences.forEach(each -> all.add(new Dataset.Consequence(each, false)));
+        routine.forEach((dataset, count) ->
+                all.add(
+                        new Dataset.Consequence(
+                                "Dataset '%s' records %,d changed %s as imported, so its later imports can change or delete them."
+                                        .formatted(dataset, count, count == 1 ? "row" : "rows"),
+                                true)));
+        return all;
     }
 
     @Override

@@ -20,9 +20,11 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.KeyRange;
@@ -38,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,8 @@ public final class Datasets implements AutoCloseable {
     private static final int OPTIONS = 7;
     private static final int TYPE = 8;
     static final int INITIAL = 9;
+    private static final int PROPERTIES = 10;
+    private static final int REFERENCES = 11;
 
     final GraphContext context;
     final BranchOverlay state;
@@ -89,7 +94,9 @@ public final class Datasets implements AutoCloseable {
                     tables.computeIfAbsent(ref.key().string(0), _ -> new ArrayList<>());
             table(ref, rows.values(ref, entry.value())).ifPresent(own::add);
         }
+        // A merge can bring tables of a dataset that this branch has deleted.
         return tables.entrySet().stream()
+                .filter(each -> baseline(each.getKey()).exists())
                 .map(each -> new Dataset(each.getKey(), each.getValue()))
                 .toList();
     }
@@ -117,7 +124,44 @@ public final class Datasets implements AutoCloseable {
                         OpenRow.names(values.get(KEY)),
                         OpenRow.names(values.get(FILES)),
                         (String) values.getOrDefault(DECLARATION, ""),
-                        (String) values.getOrDefault(OPTIONS, "")));
+                        (String) values.getOrDefault(OPTIONS, ""),
+                        columns(
+                                values.get(PROPERTIES),
+                                number ->
+                                        type(each)
+                                                .flatMap(type -> type.shape().find(number))
+                                                .map(Property::name)),
+                        columns(
+                                values.get(REFERENCES),
+                                number ->
+                                        type(each)
+                                                .flatMap(_ -> rows.schema().find(number))
+                                                .filter(EdgeType.class::isInstance)
+                                                .map(Dataset::nameOf))));
+    }
+
+    /** Decodes columns. Their targets are found by number, so that they can be renamed. */
+    private static Map<String, String> columns(
+            @Nullable Object stored, Function<Integer, Optional<String>> names) {
+        var columns = new HashMap<String, String>();
+        for (String each : OpenRow.names(stored)) {
+            String[] parts = each.split("\n", 3);
+            columns.put(parts[2], names.apply(Integer.valueOf(parts[0])).orElse(parts[1]));
+        }
+        return columns;
+    }
+
+    /** A set of strings, so that the new columns of two branches merge. */
+    private static List<String> encoded(
+            Map<String, String> columns, Function<String, Optional<Integer>> numbers) {
+        return columns.entrySet().stream()
+                .map(each ->
+                        numbers.apply(each.getValue()).orElse(0)
+                                + "\n"
+                                + each.getValue()
+                                + "\n"
+                                + each.getKey())
+                .toList();
     }
 
     private Optional<EntityType> type(String table) {
@@ -146,7 +190,7 @@ public final class Datasets implements AutoCloseable {
                     return new Baseline(
                             this,
                             dataset,
-                            scan(Schema.DATASET, Tuple.of(dataset)).iterator().hasNext(),
+                            state.has(header),
                             state.get(space -> space.row(header))
                                     .filter(row ->
                                             rows.values(header, row.value()).containsKey(INITIAL))
@@ -218,6 +262,17 @@ public final class Datasets implements AutoCloseable {
                                     OPTIONS,
                                     table.options()));
             type(table.name()).ifPresent(type -> values.put(TYPE, (long) type.number()));
+            values.put(
+                    PROPERTIES,
+                    encoded(
+                            table.properties(),
+                            name ->
+                                    type(table.name())
+                                            .flatMap(type -> type.property(name))
+                                            .map(Property::number)));
+            values.put(
+                    REFERENCES,
+                    encoded(table.references(), name -> type(name).map(EntityType::number)));
             if (isInitial && table.name().equals(Dataset.GRAPH_FILES)) {
                 values.put(INITIAL, true);
             }

@@ -5,6 +5,8 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Dataset;
 import dev.hedgerow.graph.ImportRequest;
+import dev.hedgerow.graph.ImportRequest.Identity;
+import dev.hedgerow.graph.ImportRequest.Kind;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.load.JoinedRows;
 import dev.hedgerow.graph.load.LoadedRow;
@@ -78,6 +80,7 @@ final class ImportMerge implements AutoCloseable {
     private final Map<Integer, String> typedTables = new HashMap<>();
     private final MemoryReservation memory = new MemoryReservation();
     private final Counts.Tally counts = new Counts.Tally();
+    private final Counts.Tally withdrawn = new Counts.Tally();
     private final MovedRelationships moved;
 
     /** The keys of the files' nodes, whose reference columns replace their relationships. */
@@ -167,11 +170,16 @@ final class ImportMerge implements AutoCloseable {
                 pass.endSource();
             }
         }
-        moved.eachOrigin(ref -> removeRelationship(read(ref), true));
+        moved.eachMissing(
+                request.files().syncs(),
+                (from, to) ->
+                        to.ifPresentOrElse(
+                                each -> move(read(from), read(each)),
+                                () -> removeRelationship(read(from), false)));
     }
 
     Counts counts() {
-        return counts.counts();
+        return counts.counts().minus(withdrawn.counts());
     }
 
     long keptEdits() {
@@ -209,15 +217,11 @@ final class ImportMerge implements AutoCloseable {
             for (; sorted.has(key); sorted.next()) {
                 addFileRow(row, files.row(Objects.requireNonNull(sorted.peek()), row));
             }
-            if (!deleted.has(key)) {
-                merge.accept(row);
-                continue;
+            row.isOrphan = deleted.has(key);
+            if (row.isOrphan) {
+                deleted.skip();
             }
-            deleted.skip();
-            if (row.isInFiles()) {
-                refuse(row, "has an end that the sync deletes", "add that node to the files");
-            }
-            forget(row, null);
+            merge.accept(row);
         }
     }
 
@@ -331,21 +335,19 @@ final class ImportMerge implements AutoCloseable {
     /** Whether a changed row of the files is the known entity. Otherwise, it may be rejected. */
     private boolean checkSameEntity(MergedRow row) {
         ImportRequest.Table table = table(row);
-        ImportRequest.Identity identity =
-                table == null ? ImportRequest.Identity.RELIABLE : table.identity();
-        if (identity == ImportRequest.Identity.POSITION
-                && !(request.files().syncs() && request.overwrites())) {
+        Identity identity = table == null ? Identity.RELIABLE : table.identity();
+        if (identity == Identity.POSITION && !(request.files().syncs() && request.overwrites())) {
             refuse(
                     row,
                     "has no key but its row number, and an earlier file of the same name had another row there",
                     "to add the rows, give the file a new name. To replace them, use --sync --overwrite. To keep manual edits, import the table anew with --key");
-        } else if (identity == ImportRequest.Identity.ENDS) {
+        } else if (identity == Identity.ENDS) {
             refuse(
                     row,
                     "would overwrite the relationship of another file, because only its ends identify it",
                     "if it is the same relationship, name its ends with --key, or use --sync. Otherwise, import the table anew with a --key that tells them apart");
         }
-        return identity == ImportRequest.Identity.RELIABLE;
+        return identity != Identity.POSITION;
     }
 
     /** Writes the result for a row of the files, and its new baseline. */
@@ -387,7 +389,7 @@ final class ImportMerge implements AutoCloseable {
         TypeRowCodec type = row.type.rows();
         Map<Integer, Object> shown = Objects.requireNonNull(result == null ? row.ours() : result);
         counts.add(
-                type.isOpen() ? JoinedRows.countedAs(OpenRow.of(shown)) : type.type().name(),
+                countedAs(row, shown),
                 result == null
                         ? Change.Kind.DELETED
                         : row.isInGraph() ? Change.Kind.UPDATED : Change.Kind.INSERTED);
@@ -523,6 +525,47 @@ final class ImportMerge implements AutoCloseable {
     }
 
     /**
+     * A relationship with other ends is already planned as a new one, which a conflict can
+     * withdraw.
+     */
+    private void move(MergedRow from, MergedRow to) {
+        if (Objects.requireNonNull(table(from)).identity() == Identity.FILE) {
+            refuse(
+                    from,
+                    "is from another file, and these files have its key with other ends",
+                    "if it has moved, supply all files of the table with --sync. Otherwise, give it another key");
+        }
+        Map<Integer, Object> base = Objects.requireNonNull(from.base());
+        if (base.equals(from.ours()) || to.isInGraph() || lacksEnd(to)) {
+            removeRelationship(from, true);
+            return;
+        }
+        var _ = checkSameEntity(from);
+        boolean stays =
+                Objects.equals(
+                        from.ours(),
+                        conflicts.choose(
+                                from.ref(),
+                                base,
+                                from.ours(),
+                                base,
+                                "the files give it other ends, and it was %s in the graph"
+                                        .formatted(from.isInGraph() ? "changed" : "deleted")));
+        forget(from, stays ? from.ours() : null);
+        if (stays) {
+            out.cancel(to.ref());
+            withdrawn.add(countedAs(from, base), Change.Kind.INSERTED);
+            keptEdits++;
+        }
+    }
+
+    private static String countedAs(MergedRow row, Map<Integer, Object> values) {
+        return row.type.rows().isOpen()
+                ? JoinedRows.countedAs(OpenRow.of(values))
+                : row.type.type().name();
+    }
+
+    /**
      * Merges a relationship of the files, and returns whether the graph has it afterwards.
      *
      * @param objection why adding it is a conflict, if it is one
@@ -612,10 +655,14 @@ final class ImportMerge implements AutoCloseable {
         }
 
         void merge(MergedRow row) {
+            if (row.isOrphan) {
+                removeOrphan(row);
+                return;
+            }
             ImportRequest.Table table = table(row);
             boolean syncs = table != null && request.files().syncs();
-            ImportRequest.Kind kind = table == null ? ImportRequest.Kind.ROWS : table.kind();
-            if (table != null && !syncs && kind == ImportRequest.Kind.MOVABLE) {
+            Kind kind = table == null ? Kind.ROWS : table.kind();
+            if (table != null && kind == Kind.MOVABLE) {
                 moved.add(tableName(row), row.ownKey(table.key()), row);
             }
             if (isSettled(row)) {
@@ -624,26 +671,41 @@ final class ImportMerge implements AutoCloseable {
             if (table != null && !syncs && files.isKeyless(row)) {
                 checkParallel(row);
             }
-            if (kind.isReference() && !Arrays.equals(source, row.source())) {
-                endSource();
-                source = row.source();
-            }
-            boolean isReplaced = kind.isReference() && inFiles.has(source);
+            boolean isReplaced = kind.isReference() && enterSource(row);
             if (row.isInFiles()) {
                 boolean canClash =
-                        kind == ImportRequest.Kind.REFERENCE
+                        kind == Kind.REFERENCE
                                 && isReplaced
                                 && Objects.requireNonNull(inFiles.peek()).value().length > 0
                                 && !row.isInGraph();
                 if (!canClash || added.putIfAbsent(tableName(row), row) != null) {
                     var _ = mergeRelationship(row, Optional.empty());
                 }
-            } else if (isReplaced || syncs) {
+            } else if (isReplaced || (syncs && kind != Kind.MOVABLE)) {
                 removed.put(isReplaced ? tableName(row) : "", row);
                 removeRelationship(row, isReplaced);
-            } else if (returnsWithEnd(row)) {
+            } else if (!syncs && returnsWithEnd(row)) {
                 write(row, row.base());
             }
+        }
+
+        /** Returns whether the files have the source of a reference. */
+        private boolean enterSource(MergedRow row) {
+            if (!Arrays.equals(source, row.source())) {
+                endSource();
+                source = row.source();
+            }
+            return inFiles.has(source);
+        }
+
+        private void removeOrphan(MergedRow row) {
+            if (row.isInFiles()) {
+                refuse(row, "has an end that the sync deletes", "add that node to the files");
+            }
+            if (isReference(row) && enterSource(row)) {
+                removed.put(tableName(row), row);
+            }
+            forget(row, null);
         }
 
         /** Decides the new single references of a node. The graph may have moved them elsewhere. */

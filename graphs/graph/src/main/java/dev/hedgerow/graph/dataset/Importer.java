@@ -249,8 +249,7 @@ public final class Importer {
             FileRows rows =
                     request.files().format() instanceof ImportRequest.Format.Stored
                             ? new StoredFileRows(context, load.branch(), datasets.rows, locations)
-                            : new OpenFileRows(
-                                    request.files().format(), datasets, baseline, locations, out);
+                            : new OpenFileRows(request.files(), datasets, baseline, locations, out);
             files = rows;
             read(rows);
             if (rows instanceof StoredFileRows) {

@@ -32,6 +32,10 @@ final class MergedRow {
     final byte[] key;
     final Baseline.@Nullable Imported imported;
     final List<FileRows.FileRow> files = new ArrayList<>(1);
+
+    /** Whether it is a relationship of a node that the import deletes. */
+    boolean isOrphan;
+
     private final byte @Nullable [] stored;
     private @Nullable Ref ref;
     private @Nullable Map<Integer, Object> base;

@@ -10,7 +10,8 @@ import dev.hedgerow.store.Tuple;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Finds the relationships that the files have under the same key with other ends, such as an order
@@ -31,33 +32,55 @@ final class MovedRelationships implements AutoCloseable {
         hasMissing |= !row.isInFiles();
         byKey.add(
                 Tuple.of(table, ownKey).encode(),
-                Tuple.of(row.imported != null, row.isInFiles() ? null : row.key).encode());
+                Tuple.of(
+                                row.imported != null,
+                                row.isInFiles(),
+                                row.isInFiles() && row.imported != null ? null : row.key)
+                        .encode());
     }
 
-    /** Passes each moved relationship with its earlier ends. */
-    void eachOrigin(Consumer<Ref> action) {
+    /**
+     * Passes each moved relationship with its earlier and its new key.
+     *
+     * @param withRemoved whether it also passes the others that the files lack, without a new key
+     */
+    void eachMissing(boolean withRemoved, BiConsumer<Ref, Optional<Ref>> action) {
         var repeating = new HashSet<String>();
         var sorted = new PeekingCursor(hasMissing ? byKey.sorted() : Collections.emptyIterator());
         for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
+            String table = Tuple.decode(first.key()).string(0);
             int imported = 0;
             int inFiles = 0;
             byte[] missing = null;
+            Object added = null;
             for (; sorted.has(first.key()); sorted.next()) {
                 Tuple row = Tuple.decode(Objects.requireNonNull(sorted.peek()).value());
                 imported += row.bool(0) ? 1 : 0;
-                inFiles += row.isNull(1) ? 1 : 0;
-                missing = row.isNull(1) ? missing : row.bytes(1);
+                if (row.bool(1)) {
+                    inFiles++;
+                    added = row.get(2);
+                } else if (missing == null) {
+                    missing = row.bytes(2);
+                } else {
+                    origins.add(row.bytes(2), Tuple.of(table, null).encode());
+                }
             }
             if (imported > 1 || inFiles > 1) {
-                repeating.add(Tuple.decode(first.key()).string(0));
-            } else if (missing != null && inFiles == 1) {
-                origins.add(missing, first.key());
+                repeating.add(table);
+            }
+            if (missing != null) {
+                origins.add(missing, Tuple.of(table, added).encode());
             }
         }
         origins.sorted()
                 .forEachRemaining(origin -> {
-                    if (!repeating.contains(Tuple.decode(origin.value()).string(0))) {
-                        action.accept(LoadedRow.ref(origin.key()));
+                    Tuple move = Tuple.decode(origin.value());
+                    Optional<Ref> to =
+                            Optional.ofNullable((byte[]) move.get(1))
+                                    .filter(_ -> !repeating.contains(move.string(0)))
+                                    .map(LoadedRow::ref);
+                    if (to.isPresent() || withRemoved) {
+                        action.accept(LoadedRow.ref(origin.key()), to);
                     }
                 });
     }

@@ -72,6 +72,7 @@ final class OpenFileRows implements FileRows {
     private static final byte[] NOTHING = {};
 
     private final Optional<Schema> tables;
+    private final boolean syncs;
     private final Datasets datasets;
     private final Baseline baseline;
     private final SourceLocations locations;
@@ -142,7 +143,7 @@ final class OpenFileRows implements FileRows {
     }
 
     OpenFileRows(
-            ImportRequest.Format format,
+            ImportRequest.Files files,
             Datasets datasets,
             Baseline baseline,
             SourceLocations locations,
@@ -151,6 +152,8 @@ final class OpenFileRows implements FileRows {
         this.baseline = baseline;
         this.locations = locations;
         this.out = out;
+        ImportRequest.Format format = files.format();
+        syncs = files.syncs();
         Schema open = datasets.rows.schema();
         if (!open.isOpen()) {
             throw HedgerowException.of(
@@ -657,10 +660,11 @@ final class OpenFileRows implements FileRows {
     @Override
     public FileRow row(KeyedBytes record, MergedRow target) {
         Mention row = Mention.of(record.value());
-        return new Found(row, shapes.get(row.shape()), target);
+        return new Found(row, shapes.get(row.shape()), target, syncs);
     }
 
-    private record Found(Mention mention, Shape shape, MergedRow target) implements FileRow {
+    private record Found(Mention mention, Shape shape, MergedRow target, boolean syncs)
+            implements FileRow {
         @Override
         public byte[] location() {
             return mention.location();
@@ -681,7 +685,12 @@ final class OpenFileRows implements FileRows {
             OpenRow own = OpenRow.of(target.type.rows().decode(mention.content()));
             OpenRow old = row == null ? own : OpenRow.of(row);
             // A graph file has all properties and labels, unless a table has given the row others.
-            boolean isWhole = target.table().equals(Dataset.GRAPH_FILES);
+            // A node with only its key can be a mere end, as in an edge list.
+            boolean isWhole =
+                    target.table().equals(Dataset.GRAPH_FILES)
+                            && (syncs
+                                    || target.type.type() instanceof EdgeType
+                                    || own.properties().size() > 1);
             var values = new HashMap<String, Object>(isWhole ? Map.of() : old.properties());
             shape.columns().forEach(values::remove);
             values.putAll(own.properties());

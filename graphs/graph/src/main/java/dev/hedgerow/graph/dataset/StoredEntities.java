@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class StoredEntities implements AutoCloseable {
     private static final int CANDIDATE_BYTES = 300;
     private static final int FREE_CANDIDATES = 100;
+    private static final List<Rank> RANKS = List.of(Rank.values());
 
     private final ExternalSorter sorter;
     private final BiConsumer<Ref, Ref> moves;
@@ -90,7 +91,7 @@ final class StoredEntities implements AutoCloseable {
                 key.encode(),
                 ByteBuffer.allocate(entity.length + 2)
                         .put(entity)
-                        .put((byte) rank.ordinal())
+                        .put((byte) RANKS.indexOf(rank))
                         .put((byte) (key.bool(0) ? 1 : 0))
                         .array());
     }
@@ -127,7 +128,7 @@ final class StoredEntities implements AutoCloseable {
             byte[] value = Objects.requireNonNull(cursor.peek()).value();
             all.add(
                     new Candidate(
-                            Rank.values()[value[value.length - 2]],
+                            RANKS.get(value[value.length - 2]),
                             LoadedRow.ref(Arrays.copyOf(value, value.length - 2))));
             if (all.size() > FREE_CANDIDATES) {
                 ResourceAccount.current().reserve(CANDIDATE_BYTES);

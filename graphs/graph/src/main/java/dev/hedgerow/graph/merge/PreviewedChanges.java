@@ -237,7 +237,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                 ours.head(),
                 after.schema(),
                 steps,
-                datasets.sentences(),
+                datasets.consequences(),
                 tally.counts(),
                 recreated.counts(),
                 page.changes(),
@@ -265,7 +265,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
         nameEnds();
         hashes.sorted().forEachRemaining(row -> sha.update(row.key()));
         sha.update(Tuple.ofAll(steps.stream().map(DescribedStep::text).toList()).encode());
-        datasets.sentences().forEach(each -> sha.update(Tuple.of(each).encode()));
+        datasets.consequences().forEach(each -> sha.update(Tuple.of(each.sentence()).encode()));
         return HexFormat.of().formatHex(sha.digest());
     }
 

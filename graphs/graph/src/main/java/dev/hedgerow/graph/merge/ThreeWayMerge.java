@@ -443,6 +443,10 @@ final class ThreeWayMerge {
                 }
                 yield values.base();
             }
+            case Resolution.Value _ when row.ref().isHidden() -> {
+                violations.add(id, "only imports can write a mapping", "choose ours or theirs");
+                yield values.ours();
+            }
             case Resolution.Value(Object raw) when part.isInMap() ->
                     typed(part.stored(), Collections.singletonMap(part.name(), raw), id)
                                     instanceof Map<?, ?> one

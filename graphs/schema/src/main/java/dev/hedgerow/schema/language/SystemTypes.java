@@ -75,18 +75,13 @@ public final class SystemTypes {
                     property(2, "ofNodes", Scalar.BOOL, true),
                     property(3, "table", Scalar.STRING, true),
                     property(4, "key", new ValueType.ListOf(Scalar.STRING), true),
-                    new Property(
-                            5,
-                            "files",
-                            new ValueType.ListOf(Scalar.STRING),
-                            true,
-                            Optional.empty(),
-                            Optional.empty(),
-                            List.of(new Annotation("merge", Optional.of("union"), Map.of()))),
+                    set(5, "files"),
                     property(6, "declaration", Scalar.STRING, true),
                     property(7, "options", Scalar.STRING, true),
                     property(8, "type", Scalar.I64, true),
-                    property(9, "initial", Scalar.BOOL, true));
+                    property(9, "initial", Scalar.BOOL, true),
+                    set(10, "properties"),
+                    set(11, "references"));
 
     /** What a dataset last read for one node or relationship. */
     public static final NodeType BASELINE =
@@ -102,6 +97,17 @@ public final class SystemTypes {
                     property(7, "table", Scalar.STRING, true));
 
     private SystemTypes() {}
+
+    private static Property set(int number, String name) {
+        return new Property(
+                number,
+                name,
+                new ValueType.ListOf(Scalar.STRING),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                List.of(new Annotation("merge", Optional.of("union"), Map.of())));
+    }
 
     private static NodeType hidden(int number, String name, Property... properties) {
         return new NodeType(

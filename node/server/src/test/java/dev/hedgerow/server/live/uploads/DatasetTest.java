@@ -125,6 +125,10 @@ final class DatasetTest {
                 branch -> ok(branch.load(Map.of(), FILE, people("1,Ann,31"))));
         assertReviewSays(
                 agent,
+                "replaces manual edits",
+                branch -> ok(branch.load(Map.of("policy", "theirs"), FILE, people("1,Ann,32"))));
+        assertReviewSays(
+                agent,
                 "does not write",
                 branch -> {
                     ok(branch.load(Map.of(), FILE, people("8,Hidden,1")));
@@ -132,7 +136,7 @@ final class DatasetTest {
                 });
         assertReviewSays(
                 agent,
-                "parsing options",
+                "nulls [] → [Bob]",
                 branch ->
                         ok(branch.load(Map.of("nulls", List.of("Bob")), FILE, people("3,Cy,50"))));
         assertReviewSays(
@@ -194,7 +198,8 @@ final class DatasetTest {
         graph.post("/reviews/%s/close".formatted(propose.get()), Map.of());
         String review = "/reviews/" + propose.get();
         JsonNode effect = server.get(graph.path(review)).json().get("effect");
-        assertThat(effect.get("datasets")).isEmpty();
+        assertThat(effect.get("datasets").toString())
+                .contains("records 2 changed rows as imported");
         JsonNode changes = server.get(graph.path(review + "/changes")).json().get("changes");
         assertThat(changes).hasSize(2);
         JsonNode bob =
@@ -293,6 +298,7 @@ final class DatasetTest {
                 text ->
                         text.replace("age: I64", "")
                                 .replace("name: String", "title: String @rename_from(\"name\")"));
+        changeSchema(graph, false, text -> text.replace("@rename_from(\"name\")", ""));
         for (String name : List.of("Bobby", "Robert")) {
             sync(graph, "1,Ann,31 2,%s,41".formatted(name));
             assertThat(graph.query("MATCH (p:Person) RETURN p.title, size(keys(p)) ORDER BY p.id"))
@@ -374,6 +380,162 @@ final class DatasetTest {
             sync(graph, "1,Ann,32");
             assertThat(graph.query(ALL)).isEqualTo("[[Ann,%d]]", leftOut ? 30 : 32);
         }
+    }
+
+    private static final String DOGS = "dog_id,person_id\nD1,1\nD2,1\nD3,3\n";
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void referenceMovesAwayFromARemovedNodeWithoutAConflict(Kind kind) {
+        ImportedGraph graph = create(kind);
+        ok(graph.load(Map.of(), "dogs.csv", DOGS));
+        ok(
+                graph.load(
+                        SYNC,
+                        FILE,
+                        people("1,Ann,30 2,Bob,40"),
+                        "dogs.csv",
+                        DOGS.replace(",3", ",2")));
+        assertThat(graph.query("MATCH (:Dog {dog_id: 'D3'})-->(p) RETURN p.name"))
+                .isEqualTo("[[Bob]]");
+    }
+
+    @Test
+    void referenceNeverBecomesAPropertyAfterASchemaChange() {
+        ImportedGraph graph = create(Kind.TYPED);
+        ok(graph.load(Map.of(), "dogs.csv", DOGS));
+        changeSchema(graph, false, text -> text.replace("column person_id", "its owner"));
+        assertThat(graph.load(Map.of(), "dogs.csv", DOGS).body())
+                .contains("no longer names that column");
+        changeSchema(graph, false, text -> text.replaceAll("edge .*", ""));
+        ok(graph.load(Map.of(), "dogs.csv", DOGS));
+        assertThat(graph.query("MATCH (d:Dog) RETURN DISTINCT keys(d)")).isEqualTo("[[[dog_id]]]");
+    }
+
+    private static Map<String, Object> callsBy(String key) {
+        Map<String, String> person = Map.of("refersTo", "Person");
+        return Map.of(
+                "files",
+                Map.of(
+                        "calls.csv",
+                        Map.of(
+                                "ends",
+                                List.of("a", "b"),
+                                "key",
+                                List.of(key),
+                                "columns",
+                                Map.of("a", person, "b", person))));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void onlyItsOwnIdMovesARelationship(Kind kind) {
+        ImportedGraph graph = create(kind);
+        ok(graph.load(callsBy("year"), "calls.csv", "year,a,b\n2020,1,2\n2021,1,2\n"));
+        ok(graph.load(Map.of(), "calls.csv", "year,a,b\n2021,2,3\n"));
+        assertThat(graph.query("MATCH ()-->() RETURN count(*)")).isEqualTo("[[3]]");
+
+        for (boolean syncs : List.of(false, true)) {
+            graph = create(kind);
+            String calls = "call_id,a,b,note\n1,1,2,x\n2,1,2,x\n3,1,2,x\n";
+            ok(graph.load(callsBy("call_id"), "calls.csv", calls));
+            graph.rows(
+                    "MATCH ()-[a {call_id: 1}]->(), ()-[b {call_id: 2}]->() SET a.note = 'y' DELETE b");
+            String moved = calls.replace("2,x", "3,x");
+            assertThat(graph.load(Map.of(), "calls-2.csv", moved).body()).contains("another file");
+            assertThat(
+                            graph.load(Map.of("sync", syncs), "calls.csv", moved)
+                                    .json()
+                                    .get("conflicts"))
+                    .hasSize(2);
+            assertThat(
+                            graph.load(Map.of("sync", syncs, "policy", "ours"), "calls.csv", moved)
+                                    .json()
+                                    .at("/written/counts/Call/inserted")
+                                    .asInt())
+                    .isEqualTo(1);
+            assertThat(graph.query("MATCH ()-[c]->(p) RETURN c.call_id, p.id ORDER BY c.call_id"))
+                    .isEqualTo("[[1,2],[3,3]]");
+        }
+    }
+
+    @Test
+    void edgeListKeepsThePropertiesOfItsNodes() {
+        ImportedGraph graph =
+                ImportedGraph.create(
+                        server,
+                        "g" + serial++,
+                        Kind.OPEN,
+                        "a.json",
+                        "{\"nodes\": [{\"id\": \"a\", \"v\": 1}], \"links\": []}");
+        ok(graph.load(Map.of(), "more.edgelist", "a c\n"));
+        assertThat(graph.query("MATCH (n)-->() RETURN n.v")).isEqualTo("[[1]]");
+    }
+
+    @Test
+    void unreadableRowsAndUnequalPartsOfATableAreRejected() {
+        ImportedGraph graph = create(Kind.TYPED);
+        assertThat(
+                        graph.load(
+                                        Map.of(
+                                                "sync",
+                                                true,
+                                                "files",
+                                                Map.of(FILE, Map.of("skipBadRows", true))),
+                                        FILE,
+                                        people("1,Ann,30 2,Bob,40,oops 3,Cy,50"))
+                                .body())
+                .contains("cannot be read");
+        assertThat(
+                        graph.load(
+                                        Map.of(),
+                                        FILE,
+                                        people("1,Ann,30"),
+                                        "people-2.csv",
+                                        "id,name\n8,Di\n")
+                                .body())
+                .contains("other columns");
+    }
+
+    @Test
+    void detectedDateOrderIsRemembered() {
+        ImportedGraph graph = create(Kind.TYPED);
+        ok(graph.load(Map.of(), FILE, "id,born\n1,25/01/2000\n"));
+        ok(graph.load(Map.of(), FILE, "id,born\n1,03/02/2000\n"));
+        assertThat(graph.query("MATCH (p:Person {id: 1}) RETURN p.born.month")).isEqualTo("[[2]]");
+    }
+
+    @Test
+    void newColumnsOfTwoBranchesMergeAndNoResolutionWritesAMapping() {
+        ImportedGraph graph = create(Kind.TYPED);
+        ok(graph.fork("a").load(Map.of("nulls", List.of("a")), FILE, people("1,Ann,30")));
+        ok(graph.fork("b").load(Map.of(), FILE, "id,mail\n1,m\n"));
+        ok(graph.load(Map.of("nulls", List.of("b")), FILE, "id,phone\n1,p\n"));
+        graph.post("/merge", Map.of("from", "b"));
+        var forged =
+                Map.of(
+                        "entity",
+                        "_Dataset[default, true, Person]",
+                        "property",
+                        "options",
+                        "value",
+                        "{");
+        assertThat(
+                        server.post(
+                                        graph.path("/merge"),
+                                        Map.of("from", "a", "resolutions", List.of(forged)))
+                                .body())
+                .contains("only imports");
+    }
+
+    @Test
+    void mergeDoesNotBringBackAPartOfADeletedDataset() {
+        ImportedGraph graph = create(Kind.OPEN);
+        ok(graph.fork("b").load(Map.of(), "dogs.csv", DOGS));
+        ok(server.delete(graph.path("/datasets/default")));
+        graph.post("/merge", Map.of("from", "b"));
+        assertThat(server.get(graph.path("/datasets")).json().get("datasets")).isEmpty();
+        sync(graph, "1,Ann,30");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.hedgerow.server.live.uploads.ImportedGraph.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -106,7 +107,7 @@ final class ReimportModelTest {
     }
 
     private String name(Kind kind) {
-        return "g" + kind.ordinal() + "-" + generation;
+        return kind + "-" + generation;
     }
 
     private List<ImportedGraph> graphs(String branch) {
@@ -116,10 +117,10 @@ final class ReimportModelTest {
     }
 
     private void forkGraphs() {
-        List<ImportedGraph> old = graphs("main");
+        Iterator<ImportedGraph> old = graphs("main").iterator();
         generation++;
         for (Kind kind : Kind.values()) {
-            old.get(kind.ordinal()).post("/fork", Map.of("name", name(kind)));
+            old.next().post("/fork", Map.of("name", name(kind)));
         }
     }
 
