@@ -140,6 +140,7 @@ record ImportContext(
                 session.paragraph("The graph (ours) and the files (theirs) are in conflict:");
             }
             Conflicts.print(session, e);
+            Conflicts.explain(session, e);
             throw e;
         }
     }

@@ -45,6 +45,17 @@ public final class Conflicts {
         }
     }
 
+    /** Prints what the table lacks: why a whole row conflicts, and the id behind a caption. */
+    public static void explain(Session session, ClientException refusal) {
+        for (History.Conflict each :
+                session.json() ? List.<History.Conflict>of() : refusal.conflicts()) {
+            if (each.property().isEmpty() || each.caption().isPresent()) {
+                session.print("  " + each.problem());
+                session.print("    --resolve '%s=theirs'".formatted(address(each)));
+            }
+        }
+    }
+
     public static String address(History.Conflict conflict) {
         return conflict.property().isEmpty()
                 ? conflict.entity()

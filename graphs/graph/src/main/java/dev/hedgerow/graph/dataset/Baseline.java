@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
@@ -24,6 +25,7 @@ import dev.hedgerow.store.Tuple;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -66,7 +69,9 @@ public final class Baseline {
     private final Map<List<Integer>, UnaryOperator<byte[]>> converters = new HashMap<>();
     private final Map<Integer, BiFunction<byte[], byte[], Imported>> initialRows = new HashMap<>();
 
-    /** What {@link #move} has changed, which later reads must see. */
+    private @Nullable Set<Ref> lostEnds;
+
+    /** What this import has changed, which later reads must see. */
     private final TreeMap<byte[], Imported> moved = new TreeMap<>(Arrays::compareUnsigned);
 
     /**
@@ -336,16 +341,47 @@ public final class Baseline {
     void move(Ref from, Ref to, PlannedRows out) {
         Imported old = get(from);
         if (old != null) {
-            ResourceAccount.current().reserve((long) MOVED_ROW_BYTES + old.values().length);
+
             var values = new HashMap<>(rows.values(from, old.values()));
             values.put(OpenRow.ID, Objects.requireNonNull(to.tuple().elements().getLast()));
             values.remove(OpenRow.IDENTITY);
             Imported next = old.with(LoadedRow.key(to), rows.encode(to, values));
             moved.put(old.key(), old.with(old.key(), BranchOverlay.TOMBSTONE));
-            moved.put(next.key(), next);
             remove(from, out);
-            put(next, out);
+            stage(next, out);
         }
+    }
+
+    /** Writes a row that the rest of this import reads. */
+    void stage(Imported row, PlannedRows out) {
+        ResourceAccount.current().reserve((long) MOVED_ROW_BYTES + row.values().length);
+        moved.put(row.key(), row);
+        put(row, out);
+    }
+
+    /** Whether a node is an end of an imported relationship that the branch no longer has. */
+    boolean hasLostEnd(Ref node) {
+        if (lostEnds == null) {
+            var ends = new HashSet<Ref>();
+            for (EdgeType type : exists ? rows.schema().edges() : List.<EdgeType>of()) {
+                join(
+                        type,
+                        (key, _, stored) -> {
+                            if (stored == null && LoadedRow.ref(key) instanceof Ref.EdgeRef edge) {
+                                for (Ref end :
+                                        List.of(
+                                                rows.endOf(edge.type(), edge.from(), true),
+                                                rows.endOf(edge.type(), edge.to(), false))) {
+                                    if (!datasets.state.has(end) && ends.add(end)) {
+                                        ResourceAccount.current().reserve(MOVED_ROW_BYTES);
+                                    }
+                                }
+                            }
+                        });
+            }
+            lostEnds = ends;
+        }
+        return lostEnds.contains(node);
     }
 
     /**

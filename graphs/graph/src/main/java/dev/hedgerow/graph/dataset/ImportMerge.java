@@ -283,8 +283,18 @@ final class ImportMerge implements AutoCloseable {
                     Arrays.copyOfRange(row.key, row.type.sortPrefix().length, row.key.length),
                     row.isInGraph() ? STORED : NEW);
         }
-        if (!isSettled(row)) {
-            Map<Integer, Object> theirs = theirs(row);
+        if (table == null
+                && row.imported == null
+                && !row.isInGraph()
+                && baseline.hasLostEnd(row.ref())) {
+            // A reference has not changed, and must not create the node that somebody has deleted.
+            baseline.stage(
+                    new Baseline.Imported(
+                            row.key, row.type.rows().encode(row.theirs()), false, row.table()),
+                    out);
+            remember(row.ref(), Fate.DELETED);
+        } else if (!isSettled(row)) {
+            Map<Integer, Object> theirs = row.theirs();
             Map<Integer, Object> result = merged(row, theirs);
             advance(row, theirs, result);
             if (!row.isInGraph() && row.imported != null) {
@@ -295,27 +305,6 @@ final class ImportMerge implements AutoCloseable {
 
     private boolean isSettled(MergedRow row) {
         return row.isUnchanged() && (row.isOwned() || !request.overwrites());
-    }
-
-    private Map<Integer, Object> theirs(MergedRow row) {
-        Map<Integer, Object> theirs = row.onto(row.base());
-        // A default is no manual edit.
-        return row.imported == null && !row.isInGraph() ? completed(row, theirs) : theirs;
-    }
-
-    /** Adds the defaults of the properties that have no column. */
-    private static Map<Integer, Object> completed(MergedRow row, Map<Integer, Object> values) {
-        if (row.type.rows().isOpen()) {
-            return values;
-        }
-        var all = new HashMap<>(values);
-        row.type
-                .type()
-                .properties()
-                .forEach(each ->
-                        each.defaultValue()
-                                .ifPresent(value -> all.putIfAbsent(each.number(), value)));
-        return all.size() == values.size() ? values : row.onto(all);
     }
 
     private @Nullable Map<Integer, Object> merged(MergedRow row, Map<Integer, Object> theirs) {
@@ -340,7 +329,7 @@ final class ImportMerge implements AutoCloseable {
             refuse(
                     row,
                     "has no key but its row number, and an earlier file of the same name had another row there",
-                    "to add the rows, give the file a new name. To replace them, use --sync --overwrite. To keep manual edits, import the table anew with --key");
+                    "to add the rows, give the file a new name. To replace the whole table, import ALL its files with --sync --overwrite. To keep manual edits, remove the table and import it with --key");
         } else if (identity == Identity.ENDS) {
             refuse(
                     row,
@@ -389,7 +378,7 @@ final class ImportMerge implements AutoCloseable {
         TypeRowCodec type = row.type.rows();
         Map<Integer, Object> shown = Objects.requireNonNull(result == null ? row.ours() : result);
         counts.add(
-                countedAs(row, shown),
+                row.countedAs(shown),
                 result == null
                         ? Change.Kind.DELETED
                         : row.isInGraph() ? Change.Kind.UPDATED : Change.Kind.INSERTED);
@@ -401,7 +390,7 @@ final class ImportMerge implements AutoCloseable {
                 row.isInGraph()
                         ? result
                         : row.withIdentity(
-                                completed(row, result),
+                                row.completed(result),
                                 identity -> OpenRow.incarnated(identity, incarnation));
         byte[] encoded =
                 JoinedRows.encode(
@@ -554,15 +543,9 @@ final class ImportMerge implements AutoCloseable {
         forget(from, stays ? from.ours() : null);
         if (stays) {
             out.cancel(to.ref());
-            withdrawn.add(countedAs(from, base), Change.Kind.INSERTED);
+            withdrawn.add(from.countedAs(base), Change.Kind.INSERTED);
             keptEdits++;
         }
-    }
-
-    private static String countedAs(MergedRow row, Map<Integer, Object> values) {
-        return row.type.rows().isOpen()
-                ? JoinedRows.countedAs(OpenRow.of(values))
-                : row.type.type().name();
     }
 
     /**
@@ -571,7 +554,7 @@ final class ImportMerge implements AutoCloseable {
      * @param objection why adding it is a conflict, if it is one
      */
     private boolean mergeRelationship(MergedRow row, Optional<String> objection) {
-        Map<Integer, Object> theirs = theirs(row);
+        Map<Integer, Object> theirs = row.theirs();
         Map<Integer, Object> result = merged(row, theirs);
         if (theirs.equals(row.base()) && returnsWithEnd(row)) {
             result = theirs;

@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.dataset;
 
 import dev.hedgerow.graph.Dataset;
+import dev.hedgerow.graph.load.JoinedRows;
 import dev.hedgerow.graph.load.LoadedRow;
 import dev.hedgerow.graph.load.LoadedType;
 import dev.hedgerow.graph.storage.Ref;
@@ -12,6 +13,7 @@ import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -211,5 +213,30 @@ final class MergedRow {
                                 .map(name -> Dataset.text(values.getOrDefault(name, "")))
                                 .toList())
                 .encode();
+    }
+
+    /** The new baseline. */
+    Map<Integer, Object> theirs() {
+        Map<Integer, Object> theirs = onto(base());
+        // A default is no manual edit.
+        return imported == null && !isInGraph() ? completed(theirs) : theirs;
+    }
+
+    /** Adds the defaults of the properties that have no column. */
+    Map<Integer, Object> completed(Map<Integer, Object> values) {
+        if (type.rows().isOpen()) {
+            return values;
+        }
+        var all = new HashMap<>(values);
+        type.type()
+                .properties()
+                .forEach(each ->
+                        each.defaultValue()
+                                .ifPresent(value -> all.putIfAbsent(each.number(), value)));
+        return all.size() == values.size() ? values : onto(all);
+    }
+
+    String countedAs(Map<Integer, Object> values) {
+        return type.rows().isOpen() ? JoinedRows.countedAs(OpenRow.of(values)) : type.type().name();
     }
 }

@@ -538,6 +538,16 @@ final class DatasetTest {
         sync(graph, "1,Ann,30");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void unchangedReferenceDoesNotBringBackADeletedNode(Kind kind) {
+        ImportedGraph graph = create(kind);
+        ok(graph.load(Map.of("dataset", "dogs"), "dogs.csv", DOGS));
+        graph.rows("MATCH (p:Person {id: 3}) DETACH DELETE p");
+        ok(graph.load(Map.of("dataset", "dogs"), "dogs.csv", DOGS));
+        assertThat(graph.query(ALL)).isEqualTo("[[Ann,30],[Bob,40]]");
+    }
+
     @Test
     void hardDropErasesTheValuesOfBaselines() {
         ImportedGraph graph = create(Kind.TYPED);
