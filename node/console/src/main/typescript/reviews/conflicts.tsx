@@ -220,7 +220,9 @@ function OpenConflict({
                     {conflict.property ? (
                         <code className="faint">{conflict.property}</code>
                     ) : (
-                        <span className="faint">{conflict.kind.replaceAll("-", " ")}</span>
+                        <span className="faint">
+                            {options.onCommitted ? conflict.kind.replaceAll("-", " ") : conflict.problem}
+                        </span>
                     )}
                 </header>
             )}

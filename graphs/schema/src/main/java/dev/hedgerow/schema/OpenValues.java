@@ -218,6 +218,12 @@ public final class OpenValues {
         }
 
         @Override
+        public void write(Encoder encoder) {
+            // The caller writes the two bytes that enclose the element.
+            encoder.out.encoded(element, 1, element.length - 1);
+        }
+
+        @Override
         public Decoded decoded() {
             if (decoded == null) {
                 decoded = (Decoded) Values.decode(new ValueType.OpenMap(), element);

@@ -20,8 +20,10 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -209,7 +211,7 @@ public final class Baseline {
                     BranchSnapshot first = datasets.initial(name);
                     UnaryOperator<byte[]> converter =
                             converter(first.branch().schemaVersion(), number);
-                    var tables = new HashMap<String, String>();
+                    var tables = new HashMap<ByteBuffer, String>();
                     try (var then = new Datasets(datasets.context, first.layers(), rows)) {
                         then.list().stream()
                                 .flatMap(dataset -> dataset.tables().stream())
@@ -218,7 +220,14 @@ public final class Baseline {
                                                 && !table.declaration().isEmpty()
                                                 && table.isOfNodes()
                                                         == (type.type() instanceof NodeType))
-                                .forEach(table -> tables.put(table.label(), table.name()));
+                                .forEach(table ->
+                                        tables.put(
+                                                ByteBuffer.wrap(
+                                                        Values.encode(
+                                                                table.isOfNodes()
+                                                                        ? List.of(table.label())
+                                                                        : table.label())),
+                                                table.name()));
                     }
                     return (key, row) ->
                             new Imported(
@@ -228,7 +237,7 @@ public final class Baseline {
                                     tables.isEmpty()
                                             ? ""
                                             : Objects.requireNonNull(
-                                                    tables.get(RowParts.name(type, row))));
+                                                    tables.get(RowParts.names(row))));
                 });
     }
 

@@ -12,12 +12,14 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.TextValues;
+import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.schema.Values;
 import dev.hedgerow.schema.Vector;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -59,6 +61,10 @@ record OpenCells(TypeRowCodec nodes, Violations violations) {
     /** Parses a cell as a typed graph would. Null for no value, and after a violation. */
     private @Nullable Object value(
             Property property, @Nullable Object raw, Supplier<SourceLocation> location) {
+        // An open graph stores a UUID as its text.
+        if (property.type() == ValueType.Scalar.UUID && raw instanceof String text) {
+            return text.toLowerCase(Locale.ROOT);
+        }
         try {
             return raw == null
                     ? null

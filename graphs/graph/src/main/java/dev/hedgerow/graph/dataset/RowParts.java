@@ -4,8 +4,8 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
-import dev.hedgerow.schema.Values;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -96,13 +96,9 @@ final class RowParts {
                 : at;
     }
 
-    /** The first label, or the type, in a stored row of an open graph. */
-    static String name(TypeRowCodec type, byte[] row) {
+    /** The encoded labels or type in a stored row of an open graph. */
+    static ByteBuffer names(byte[] row) {
         int at = Tuple.end(row, afterPair(row, 1));
-        return OpenRow.names(
-                        Values.decode(
-                                type.type().shape().property(OpenRow.LABELS).type(),
-                                Arrays.copyOfRange(row, at, Tuple.end(row, at))))
-                .getFirst();
+        return ByteBuffer.wrap(Arrays.copyOfRange(row, at, Tuple.end(row, at)));
     }
 }

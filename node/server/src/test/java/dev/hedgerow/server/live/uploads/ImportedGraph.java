@@ -63,7 +63,7 @@ record ImportedGraph(LiveServer server, String token, String name, String branch
     }
 
     Answer run(Map<String, Object> choices, Map<String, Object> load, String... namesAndTexts) {
-        String path = "/v1/imports/" + name;
+        String path = "/v1/imports/" + name.replace('_', '-');
         for (int i = 0; i < namesAndTexts.length; i += 2) {
             ok(server.ask(token, "PUT", path + "/files/" + namesAndTexts[i], namesAndTexts[i + 1]));
         }
