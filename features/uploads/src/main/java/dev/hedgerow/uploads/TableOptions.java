@@ -104,17 +104,7 @@ record TableOptions(
             EntityType type,
             boolean statesNulls,
             Predicate<String> isIncluded) {
-        InputFile.Dialect own = file.dialect();
-        var dialect =
-                new InputFile.Dialect(
-                        own.encoding().or(() -> encoding.map(InputFile.Dialect::charset)),
-                        own.separator().or(() -> separator),
-                        own.header().or(() -> header),
-                        own.header().isPresent() ? own.columns() : names,
-                        own.dayFirst().or(() -> dayFirst),
-                        own.skipBadRows());
-        InputFile read =
-                own.isForCsv() ? file.with(file.choice(), dialect) : file.withShared(dialect);
+        InputFile read = withDialect(file);
         InputFile.TableChoice choice = file.choice();
         Predicate<String> isOpen =
                 column ->
@@ -153,19 +143,34 @@ record TableOptions(
                 ignored,
                 statesNulls ? file.nulls() : ValueMap.setOf(nulls),
                 file.decimalMark().or(() -> decimalMark),
-                new InputFile.TableChoice(
-                        choice.type()
-                                .or(() ->
-                                        Optional.of(type.name())
-                                                .filter(_ -> chosen.contains("type"))),
-                        choice.isNode(),
-                        choice.key(),
-                        choice.ends(),
-                        choice.types(),
-                        choice.edges(),
-                        choice.references(),
-                        false),
+                withType(choice, type),
                 read.dialect(),
                 file.progress());
+    }
+
+    private InputFile withDialect(InputFile file) {
+        InputFile.Dialect own = file.dialect();
+        var dialect =
+                new InputFile.Dialect(
+                        own.encoding().or(() -> encoding.map(InputFile.Dialect::charset)),
+                        own.separator().or(() -> separator),
+                        own.header().or(() -> header),
+                        own.header().isPresent() ? own.columns() : names,
+                        own.dayFirst().or(() -> dayFirst),
+                        own.skipBadRows());
+        return own.isForCsv() ? file.with(file.choice(), dialect) : file.withShared(dialect);
+    }
+
+    private InputFile.TableChoice withType(InputFile.TableChoice choice, EntityType type) {
+        return new InputFile.TableChoice(
+                choice.type()
+                        .or(() -> Optional.of(type.name()).filter(_ -> chosen.contains("type"))),
+                choice.isNode(),
+                choice.key(),
+                choice.ends(),
+                choice.types(),
+                choice.edges(),
+                choice.references(),
+                false);
     }
 }
