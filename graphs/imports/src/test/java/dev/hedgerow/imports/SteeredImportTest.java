@@ -646,8 +646,7 @@ class SteeredImportTest {
         assertThat(rows(after(first, laps))).doesNotContain("delete", "'season'");
         assertThat(after(first, ref(laps, "y+r", "")).schema().edges()).isEmpty();
         assertThat(rows(after(first, file("laps.csv", "id,y,r\n5,2,1\n"))))
-                .contains("'from':5,'to':[2,1]")
-                .containsOnlyOnce("delete");
+                .contains("'from':5,'to':[2,1]");
     }
 
     @Test

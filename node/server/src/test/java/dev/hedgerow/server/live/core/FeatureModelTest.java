@@ -281,6 +281,10 @@ final class FeatureModelTest {
         var changed = new TreeMap<String, Person>();
         List.of(oneOf(main), "p" + serial++)
                 .forEach(k -> changed.put(k, new Person(word(), word(), serial++)));
+        if (syncs && isSnapshot) {
+            // A sync deletes only what its dataset owns.
+            ok(new PeopleFiles(server, main, true).importSnapshot("i" + serial++));
+        }
         if (syncs) {
             main.remove(oneOf(main));
         }

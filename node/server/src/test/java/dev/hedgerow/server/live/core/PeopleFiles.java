@@ -45,7 +45,10 @@ record PeopleFiles(LiveServer server, Map<String, Person> people, boolean syncs)
                                 Map.of("P", "k"),
                                 "sync",
                                 syncs)));
-        Answer loaded = server.post(path.formatted("/load"), Map.of("graph", "shop", "on", "main"));
+        Answer loaded =
+                server.post(
+                        path.formatted("/load"),
+                        Map.of("graph", "shop", "on", "main", "overwrite", true));
         ok(server.delete(path.formatted("")));
         return loaded;
     }
