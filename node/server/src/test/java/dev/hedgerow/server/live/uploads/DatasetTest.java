@@ -548,6 +548,23 @@ final class DatasetTest {
         assertThat(graph.query(ALL)).isEqualTo("[[Ann,30],[Bob,40]]");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void shorterListDeletesOnlyTheEdgeThatIsGone(Kind kind) {
+        ImportedGraph graph = create(kind);
+        var columns = Map.of("columns", Map.of("cast", Map.of("refersTo", "[Person]")));
+        ok(
+                graph.load(
+                        Map.of("files", Map.of("films.csv", columns)),
+                        "films.csv",
+                        "film_id,cast\nF1,1|2|3\nF2,1|2\n"));
+        ok(graph.load(Map.of(), "films.csv", "film_id,cast\nF1,1|3\n"));
+        assertThat(
+                        graph.query(
+                                "MATCH (f:Film)-->(p) RETURN f.film_id AS a, p.id AS b ORDER BY a, b"))
+                .isEqualTo("[[F1,1],[F1,3],[F2,1],[F2,2]]");
+    }
+
     @Test
     void hardDropErasesTheValuesOfBaselines() {
         ImportedGraph graph = create(Kind.TYPED);
