@@ -18,7 +18,7 @@ import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.imports.SchemaEdit;
-import dev.hedgerow.imports.StoredRows;
+import dev.hedgerow.imports.TargetGraph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ValueMap;
@@ -56,7 +56,7 @@ import java.util.stream.Stream;
  * <p>Tables always become the rows of a typed schema. A typed graph has that schema itself, and for
  * an open graph the mapping stores it.
  */
-final class DatasetMapper implements StoredRows {
+final class DatasetMapper implements TargetGraph {
     private static final String DEFAULT = "default";
     private static final String OTHER_DATASET =
             "Import the files into another dataset with --dataset, or remove this one with 'hedgerow dataset delete'";
@@ -140,8 +140,13 @@ final class DatasetMapper implements StoredRows {
     }
 
     @Override
+    public Map<String, String> relationshipKeys() {
+        return by;
+    }
+
+    @Override
     public String remedy(String type) {
-        return isOpen ? OTHER_DATASET : StoredRows.super.remedy(type);
+        return isOpen ? OTHER_DATASET : TargetGraph.super.remedy(type);
     }
 
     /** The table that had a file of this name, or else of the same name with another date. */
@@ -449,6 +454,7 @@ final class DatasetMapper implements StoredRows {
                 && isEdge
                 && table.key().isEmpty()
                 && !statesKey
+                && !table.declared()
                 && Proposal.isInferred(type)) {
             identity = Identity.ENDS;
         }

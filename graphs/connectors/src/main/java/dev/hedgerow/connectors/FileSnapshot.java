@@ -9,7 +9,7 @@ import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import dev.hedgerow.imports.SchemaEdit;
-import dev.hedgerow.imports.StoredRows;
+import dev.hedgerow.imports.TargetGraph;
 import dev.hedgerow.kernel.DiskClaim;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
@@ -148,7 +148,7 @@ public final class FileSnapshot implements AutoCloseable {
                         ImportOptions.RepeatedKeys.LAST,
                         ImportOptions.MissingNodes.CREATE,
                         true,
-                        Optional.of(StoredRows.NONE));
+                        Optional.of(TargetGraph.NONE));
         Proposal found =
                 previous.names().isEmpty()
                         ? Proposal.of(inputs, ImportOptions.DEFAULT, rows)

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 /** The rows that the graph has before an import. */
 final class CurrentGraph {
     private final Schema schema;
-    private final StoredRows rows;
+    private final TargetGraph rows;
 
-    CurrentGraph(Schema schema, StoredRows rows) {
+    CurrentGraph(Schema schema, TargetGraph rows) {
         this.schema = schema;
         this.rows = rows;
     }

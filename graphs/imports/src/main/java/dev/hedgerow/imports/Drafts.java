@@ -100,7 +100,7 @@ final class Drafts {
     private static void findKey(TableDraft draft) {
         if (draft.isEdge()) {
             draft.key = draft.key.stream().filter(column -> !draft.isReference(column)).toList();
-            if (draft.key.isEmpty() && !draft.hasChosenKey()) {
+            if (draft.key.isEmpty() && !draft.hasChosenKey() && !draft.isKeyless()) {
                 var key = new KeySearch(draft).ofEdge();
                 draft.isNumbered = key.isEmpty();
                 draft.key = key.orElse(List.of());

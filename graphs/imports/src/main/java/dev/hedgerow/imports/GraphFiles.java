@@ -42,6 +42,7 @@ final class GraphFiles {
 
     private final Path folder;
     private final RowProblems problems;
+    private final Map<String, String> relationshipKeys;
     private final Map<String, GraphColumn> headers = new HashMap<>();
     private final Set<String> properties = new HashSet<>();
     private final List<String> labels = new ArrayList<>();
@@ -61,7 +62,8 @@ final class GraphFiles {
         }
     }
 
-    GraphFiles(Path folder, RowProblems problems) {
+    GraphFiles(Path folder, RowProblems problems, Map<String, String> relationshipKeys) {
+        this.relationshipKeys = relationshipKeys;
         this.folder = folder;
         this.problems = problems;
     }
@@ -119,7 +121,11 @@ final class GraphFiles {
                 new TableChoice(
                         Optional.of(type.getFirst()),
                         isNode,
-                        table.key(),
+                        isNode
+                                ? table.key()
+                                : Optional.ofNullable(relationshipKeys.get(type.getFirst()))
+                                        .stream()
+                                        .toList(),
                         List.of(),
                         table.types(),
                         Map.of(),

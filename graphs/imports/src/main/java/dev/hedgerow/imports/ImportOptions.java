@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param current the rows of the graph, if it exists
  */
 public record ImportOptions(
-        RepeatedKeys repeated, MissingNodes missing, boolean sync, Optional<StoredRows> current) {
+        RepeatedKeys repeated, MissingNodes missing, boolean sync, Optional<TargetGraph> current) {
     /** The last row counts, and referenced nodes are created: no row and no reference is lost. */
     public static final ImportOptions DEFAULT =
             new ImportOptions(RepeatedKeys.LAST, MissingNodes.CREATE, false, Optional.empty());

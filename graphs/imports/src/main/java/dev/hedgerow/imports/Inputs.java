@@ -49,7 +49,8 @@ final class Inputs {
     /**
      * @throws HedgerowException ROWS_INVALID with the problems of all files
      */
-    static List<Spool> tables(List<InputFile> files, Path folder, RowProblems problems) {
+    static List<Spool> tables(
+            List<InputFile> files, Path folder, RowProblems problems, TargetGraph target) {
         var inputs = new Inputs(rejected(folder), problems);
         var graphs = new ArrayList<InputFile>();
         var totals = new Spool.Totals(files);
@@ -70,7 +71,7 @@ final class Inputs {
         }
         if (!graphs.isEmpty()) {
             inputs.tables.addAll(
-                    new GraphFiles(folder.resolve("split"), problems)
+                    new GraphFiles(folder.resolve("split"), problems, target.relationshipKeys())
                             .split(graphs, totals, inputs::report));
         }
         if (!inputs.invalid.isEmpty()) {

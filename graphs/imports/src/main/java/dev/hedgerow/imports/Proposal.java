@@ -107,7 +107,12 @@ public final class Proposal {
                     () -> {
                         var problems = new RowProblems();
                         List<TableProfile> tables =
-                                Drafts.tables(Inputs.tables(files, folder, problems));
+                                Drafts.tables(
+                                        Inputs.tables(
+                                                files,
+                                                folder,
+                                                problems,
+                                                options.current().orElse(TargetGraph.NONE)));
                         tables.forEach(TableProfile::checkChoice);
                         return mapped(
                                 tables, schema.apply(tables, problems), options, folder, problems);

@@ -7,6 +7,7 @@ import dev.hedgerow.imports.column.Cells;
 import dev.hedgerow.imports.column.Hash;
 import dev.hedgerow.imports.column.LongMap;
 import dev.hedgerow.imports.column.LongSet;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.Property;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -160,6 +161,10 @@ final class RowIdentity {
      * @param nodes gets the hashes of all identities, if references need them
      */
     void index(RepeatedKeys rule, Optional<LongSet> nodes) {
+        if (layout.type() instanceof EdgeType edge && edge.isMulti() && edge.key().isEmpty()) {
+            // Parallel relationships without a key all count.
+            return;
+        }
         var seen = new LongSet(layout.table().rows());
         read(
                 STEP,

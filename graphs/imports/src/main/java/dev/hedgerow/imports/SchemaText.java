@@ -66,6 +66,7 @@ final class SchemaText {
                                 Schemas.quoted(draft.type),
                                 Schemas.quoted(from.target().type),
                                 Schemas.quoted(to.target().type)));
+        text.append(draft.isKeyless() ? " @multi" : "");
         text.append(
                 " @description(%s) {%n"
                         .formatted(

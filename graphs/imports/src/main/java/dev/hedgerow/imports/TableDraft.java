@@ -111,6 +111,11 @@ final class TableDraft {
         }
     }
 
+    /** Whether these are relationships of a graph file, for which no key is ever inferred. */
+    boolean isKeyless() {
+        return profile.choice().isDeclared() && key.isEmpty();
+    }
+
     boolean hasChosenKey() {
         return !profile.choice().key().isEmpty();
     }

@@ -425,7 +425,7 @@ final class TableLayout {
      *
      * @param stored the graph that has the schema, if there is one
      */
-    void checkChoices(Schema schema, Optional<StoredRows> stored) {
+    void checkChoices(Schema schema, Optional<TargetGraph> stored) {
         InputFile.TableChoice choice = table.choice();
         if (choice.isDeclared()) {
             return;
@@ -474,7 +474,7 @@ final class TableLayout {
         }
     }
 
-    private HedgerowException contradiction(String decision, Optional<StoredRows> stored) {
+    private HedgerowException contradiction(String decision, Optional<TargetGraph> stored) {
         return HedgerowException.of(
                 Failure.INVALID_REQUEST,
                 "For %s, the schema decides otherwise: %s has %s. "

@@ -54,7 +54,7 @@ class LosslessImportTest {
         var usual = ImportOptions.DEFAULT;
         var options =
                 new ImportOptions(
-                        usual.repeated(), usual.missing(), false, Optional.of(StoredRows.NONE));
+                        usual.repeated(), usual.missing(), false, Optional.of(TargetGraph.NONE));
         return Proposal.of(
                 inputs(file),
                 Schemas.parse("s.pg", schema),

@@ -32,7 +32,7 @@ class SeveralEndsImportTest {
                 List.of(InputFile.parse(path.toString(), List.of(), InputFile.Progress.NONE)),
                 Schemas.parse("s.pg", SCHEMA),
                 new ImportOptions(
-                        usual.repeated(), usual.missing(), false, Optional.of(StoredRows.NONE)),
+                        usual.repeated(), usual.missing(), false, Optional.of(TargetGraph.NONE)),
                 Files.createTempDirectory(folder, "out"));
     }
 

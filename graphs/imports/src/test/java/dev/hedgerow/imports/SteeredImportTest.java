@@ -69,7 +69,7 @@ class SteeredImportTest {
                 List.of(files), ImportOptions.DEFAULT, Files.createTempDirectory(folder, "out"));
     }
 
-    private static StoredRows stored(Proposal first) {
+    private static TargetGraph stored(Proposal first) {
         return (types, action) -> {
             for (RowSource source : first.rows().get()) {
                 try (source) {

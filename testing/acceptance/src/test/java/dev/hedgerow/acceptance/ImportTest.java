@@ -2,7 +2,10 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.Import;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
@@ -12,14 +15,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code hedgerow import} makes a graph of files, and updates it with newer ones. */
 @Timeout(300)
@@ -194,5 +200,57 @@ class ImportTest {
         assertThat(run("schema", "apply", "stock", "more.pg", "--yes").code()).isZero();
         assertThat(run("import", "stock", "parts.csv", "--yes").out()).contains("nothing changes");
         assertThat(run("schema", "show", "stock").out()).contains("note: String?");
+    }
+
+    @Test
+    @LongTier
+    void killedImportChangesNeitherRowsNorBaseline() throws IOException {
+        write("parts.csv", "id,size", "0,1", "1,1");
+        assertThat(run("import", "parts", "parts.csv", "--yes").code()).isZero();
+        Files.write(
+                folder.resolve("parts.csv"),
+                IntStream.range(-1, 400_000).mapToObj(i -> i < 0 ? "id,size" : i + ",2").toList());
+        var killer =
+                new GraphImport.Listener() {
+                    @Override
+                    public void sent(long bytes, long total) {}
+
+                    @Override
+                    public void proposing(Operation.Progress progress) {}
+
+                    @Override
+                    public void working(Operation.Progress progress) {
+                        if (progress.done() > 0
+                                && progress.unit().equals("rows written")
+                                && node.isRunning()) {
+                            node.kill();
+                        }
+                    }
+                };
+        var json = JsonMapper.shared();
+        String target = "{\"graph\": \"parts\", \"on\": \"main\"}";
+        GraphImport upload =
+                node.client(Duration.ZERO)
+                        .beginImport(
+                                "killed",
+                                List.of(
+                                        new GraphImport.Upload(
+                                                folder.resolve("parts.csv"),
+                                                "parts.csv",
+                                                Optional.empty())),
+                                killer);
+        var _ = upload.propose(json.readValue(target, Import.ImportChoices.class), Object.class);
+        var _ =
+                AcceptanceFixture.failure(
+                        () -> upload.load(json.readValue(target, Import.LoadImport.class)));
+        assertThat(node.isRunning()).isFalse();
+        node.start();
+
+        // With the new baseline, these rows would count as manual edits and deletions.
+        write("parts.csv", "id,size", "0,2", "1,1", "2,2");
+        assertThat(run("import", "parts", "parts.csv", "--yes").out())
+                .contains("1 Part inserted", "1 Part updated");
+        assertThat(node.client(Duration.ofMinutes(1)).graph("parts").show().counts())
+                .containsEntry("Part", 3L);
     }
 }

@@ -63,7 +63,7 @@ public final class Baseline {
     private static final TypeRowCodec CODEC = new TypeRowCodec(Schema.BASELINE);
     private static final int MOVED_ROW_BYTES = 400;
 
-    private final Datasets datasets;
+    private final Mappings mappings;
     private final RowMapper rows;
     private final String name;
     private final boolean exists;
@@ -108,12 +108,12 @@ public final class Baseline {
         void accept(byte[] key, @Nullable Imported imported, byte @Nullable [] stored);
     }
 
-    Baseline(Datasets datasets, String name, boolean exists, boolean isInitial) {
-        this.datasets = datasets;
-        this.rows = datasets.rows;
+    Baseline(Mappings mappings, String name) {
+        this.mappings = mappings;
+        this.rows = mappings.rows;
         this.name = name;
-        this.exists = exists;
-        this.isInitial = isInitial;
+        exists = mappings.exists(name);
+        isInitial = mappings.isInitial(name);
     }
 
     boolean exists() {
@@ -157,7 +157,7 @@ public final class Baseline {
         }
         return resolve(
                 ref,
-                datasets.state
+                mappings.state
                         .get(space -> space.row(hidden(key)))
                         .map(row -> CODEC.decode(row.value()))
                         .orElse(null));
@@ -181,7 +181,7 @@ public final class Baseline {
         if (hidden != null || !isInitial) {
             return hidden == null ? null : present(decoded(key, ref.type(), hidden));
         }
-        return datasets.initial(name)
+        return mappings.initial(name)
                 .layers()
                 .get(space -> space.row(ref))
                 .map(row -> initialRows(rows.of(ref)).apply(key, row.value()))
@@ -208,11 +208,11 @@ public final class Baseline {
         return initialRows.computeIfAbsent(
                 type.type().number(),
                 number -> {
-                    BranchSnapshot first = datasets.initial(name);
+                    BranchSnapshot first = mappings.initial(name);
                     UnaryOperator<byte[]> converter =
                             converter(first.branch().schemaVersion(), number);
                     var tables = new HashMap<ByteBuffer, String>();
-                    try (var then = new Datasets(datasets.context, first.layers(), rows)) {
+                    try (var then = new Mappings(mappings.context, first.layers(), rows)) {
                         then.list().stream()
                                 .flatMap(dataset -> dataset.tables().stream())
                                 .filter(table ->
@@ -248,10 +248,10 @@ public final class Baseline {
         return converters.computeIfAbsent(
                 List.of(version, number),
                 _ -> {
-                    RowMapper old = datasets.context.rows(version);
+                    RowMapper old = mappings.context.rows(version);
                     EntityType from = old.schema().find(number).orElse(null);
                     EntityType to = rows.schema().find(number).orElseThrow();
-                    SchemaHistory history = datasets.context.history();
+                    SchemaHistory history = mappings.context.history();
                     if (from == null || history.isReadableAs(old.schema(), to)) {
                         return UnaryOperator.identity();
                     }
@@ -271,11 +271,11 @@ public final class Baseline {
         }
         Iterator<Imported> initial =
                 isInitial
-                        ? scan(datasets.initial(name).layers(), type, initialRows(rows.of(type)))
+                        ? scan(mappings.initial(name).layers(), type, initialRows(rows.of(type)))
                         : Collections.emptyIterator();
         Iterator<Imported> stored =
                 StreamSupport.stream(
-                                datasets.scan(Schema.BASELINE, Tuple.of(name, type.number()))
+                                mappings.scan(Schema.BASELINE, Tuple.of(name, type.number()))
                                         .spliterator(),
                                 false)
                         .map(row ->
@@ -306,7 +306,7 @@ public final class Baseline {
     void join(EntityType type, Pairs pairs) {
         Iterator<Imported> all = scan(type);
         Iterator<Imported> branch =
-                scan(datasets.state, type, (key, row) -> new Imported(key, row, false, ""));
+                scan(mappings.state, type, (key, row) -> new Imported(key, row, false, ""));
         Imported imported = next(all);
         Imported stored = next(branch);
         while (imported != null || stored != null) {
@@ -339,7 +339,7 @@ public final class Baseline {
         Ref hidden = hidden(LoadedRow.key(ref));
         if (resolve(ref, null) != null) {
             out.put(hidden, CODEC.encode(Map.of()));
-        } else if (datasets.state.has(hidden)) {
+        } else if (mappings.state.has(hidden)) {
             out.delete(hidden);
         } else {
             out.cancel(hidden);
@@ -381,7 +381,7 @@ public final class Baseline {
                                         List.of(
                                                 rows.endOf(edge.type(), edge.from(), true),
                                                 rows.endOf(edge.type(), edge.to(), false))) {
-                                    if (!datasets.state.has(end) && ends.add(end)) {
+                                    if (!mappings.state.has(end) && ends.add(end)) {
                                         ResourceAccount.current().reserve(MOVED_ROW_BYTES);
                                     }
                                 }

@@ -161,9 +161,10 @@ public final class DatasetChanges implements AutoCloseable {
     }
 
     private String describe(Ref.NodeRef hidden, Change change) {
-        Optional<Dataset.Table> old = change.oldValues().flatMap(row -> before.table(hidden, row));
+        Optional<Dataset.Table> old =
+                change.oldValues().flatMap(row -> before.mappings.table(hidden, row));
         Dataset.Table now =
-                change.newValues().flatMap(row -> after.table(hidden, row)).orElse(null);
+                change.newValues().flatMap(row -> after.mappings.table(hidden, row)).orElse(null);
         boolean isHeader = hidden.key().string(2).equals(Dataset.GRAPH_FILES);
         String table = isHeader ? "graph files" : hidden.key().string(2);
         if (now == null) {
@@ -171,9 +172,9 @@ public final class DatasetChanges implements AutoCloseable {
                     ? "is deleted. Its next import is a first import, and its sync deletes nothing"
                     : "forgets the mapping of " + table;
         }
-        boolean isInitial = change.newValues().orElseThrow().containsKey(Datasets.INITIAL);
+        boolean isInitial = change.newValues().orElseThrow().containsKey(Mappings.INITIAL);
         var steps = new ArrayList<String>();
-        if (isInitial != change.oldValues().orElse(Map.of()).containsKey(Datasets.INITIAL)) {
+        if (isInitial != change.oldValues().orElse(Map.of()).containsKey(Mappings.INITIAL)) {
             steps.add(
                     isInitial
                             ? "takes ownership of all rows of the graph's first import, so a later sync deletes those that its files lack"

@@ -5,11 +5,9 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.storage.Violations;
 import java.util.Iterator;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The rows of an import's files, under the keys by which the graph stores them. */
-sealed interface FileRows extends AutoCloseable permits StoredFileRows, OpenFileRows {
+interface FileRows extends AutoCloseable {
     /** Validates a row or batch, and keeps it in temporary files. */
     void add(RowSource.Part part);
 
@@ -35,19 +33,4 @@ sealed interface FileRows extends AutoCloseable permits StoredFileRows, OpenFile
 
     @Override
     void close();
-
-    /** The values that a file has for one node or relationship. */
-    interface FileRow {
-        /** See {@link SourceLocations}. */
-        byte[] location();
-
-        /** See {@link Baseline.Imported#table}. */
-        String table();
-
-        /** Whether it surely leaves a stored row as it is. This is cheaper than {@link #onto}. */
-        boolean isStoredAs(byte[] row);
-
-        /** A row with these values. Properties without a column stay. */
-        Map<Integer, Object> onto(@Nullable Map<Integer, Object> row);
-    }
 }

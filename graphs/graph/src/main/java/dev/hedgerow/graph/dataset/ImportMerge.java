@@ -231,7 +231,7 @@ final class ImportMerge implements AutoCloseable {
                 : key;
     }
 
-    private void addFileRow(MergedRow row, FileRows.FileRow file) {
+    private void addFileRow(MergedRow row, FileRow file) {
         if (row.isInFiles()
                 && row.files.stream().anyMatch(each -> each.table().equals(file.table()))) {
             refuse(
@@ -402,7 +402,9 @@ final class ImportMerge implements AutoCloseable {
         return row.isOwned() && mayReplace(row);
     }
 
-    /** A reference is a value of its row, so it changes whoever has created the relationship. */
+    /**
+     * A reference is a value of its row, so it changes regardless of who created the relationship.
+     */
     private boolean mayReplace(MergedRow row) {
         return row.isInGraph() && others.stream().noneMatch(each -> each.mayHave(row.ref()));
     }
@@ -740,7 +742,7 @@ final class ImportMerge implements AutoCloseable {
                 refuse(
                         lastAdded,
                         "can be new or changed, because the files lack an earlier relationship with the same ends",
-                        "name their key with --by TYPE=PROPERTY, or replace them with --sync");
+                        "name their key (--by TYPE=PROPERTY, or @key in a schema), or replace them with --sync");
                 lastAdded = null;
             }
         }

@@ -197,8 +197,8 @@ public final class Importer {
                                 .formatted(dataset, branch.branch().name()));
             }
             isInitial = datasets.baseline(dataset).isInitial();
-            datasets.clear(Schema.DATASET, dataset, out);
-            datasets.clear(Schema.BASELINE, dataset, out);
+            datasets.mappings.clear(Schema.DATASET, dataset, out);
+            datasets.mappings.clear(Schema.BASELINE, dataset, out);
         }
 
         @Override
@@ -244,20 +244,21 @@ public final class Importer {
             Baseline baseline = datasets.baseline(name);
             if (!baseline.exists()) {
                 // A merge can bring rows of a dataset that this branch has deleted.
-                datasets.clear(Schema.BASELINE, name, out);
+                datasets.mappings.clear(Schema.BASELINE, name, out);
             }
             FileRows rows =
                     request.files().format() instanceof ImportRequest.Format.Stored
-                            ? new StoredFileRows(context, load.branch(), datasets.rows, locations)
-                            : new OpenFileRows(request.files(), datasets, baseline, locations, out);
+                            ? new KeyedFileRows(context, load.branch(), datasets.rows, locations)
+                            : new MatchedFileRows(
+                                    request.files(), datasets, baseline, locations, out);
             files = rows;
             read(rows);
-            if (rows instanceof StoredFileRows) {
+            if (rows instanceof KeyedFileRows) {
                 requireValid(rows);
             }
             if (all.isEmpty() && canBeInitial(mapping) && isNewGraph(branch, datasets.rows)) {
                 isInitial = true;
-                datasets.write(mapping, true, out);
+                datasets.mappings.write(mapping, true, out);
                 var tally = new Counts.Tally();
                 inserted = Optional.of(rows.inserted(out, tally));
                 counts = tally.counts();
@@ -268,7 +269,7 @@ public final class Importer {
             merge(branch, datasets, rows);
             // Equal rows under another file name need no commit.
             if (out.bytes() > 0 || !withoutFiles(mapping).equals(withoutFiles(stored))) {
-                datasets.write(mapping, isInitial, out);
+                datasets.mappings.write(mapping, isInitial, out);
             }
         }
 

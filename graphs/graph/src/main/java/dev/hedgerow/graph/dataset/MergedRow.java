@@ -33,7 +33,7 @@ final class MergedRow {
     final LoadedType type;
     final byte[] key;
     final Baseline.@Nullable Imported imported;
-    final List<FileRows.FileRow> files = new ArrayList<>(1);
+    final List<FileRow> files = new ArrayList<>(1);
 
     /** Whether it is a relationship of a node that the import deletes. */
     boolean isOrphan;
@@ -91,7 +91,7 @@ final class MergedRow {
     /** See {@link Baseline.Imported#table}. */
     String table() {
         String first = imported != null ? imported.table() : files.getFirst().table();
-        for (FileRows.FileRow file : files) {
+        for (FileRow file : files) {
             if (!file.table().equals(first)) {
                 return SHARED;
             }
@@ -120,7 +120,7 @@ final class MergedRow {
     /** A row with the values of the files. */
     Map<Integer, Object> onto(@Nullable Map<Integer, Object> row) {
         Map<Integer, Object> result = row;
-        for (FileRows.FileRow file : files) {
+        for (FileRow file : files) {
             result = file.onto(result);
         }
         return aligned(Objects.requireNonNull(result));

@@ -35,8 +35,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts stored rows and keys to the form that users see, for one version of a schema. */
 public final class RowMapper {
+    private static final Map<Integer, TypeRowCodec> HIDDEN =
+            Map.of(
+                    Schema.DATASET.number(),
+                    new TypeRowCodec(Schema.DATASET),
+                    Schema.BASELINE.number(),
+                    new TypeRowCodec(Schema.BASELINE));
+
     private final Schema schema;
-    private final Map<Integer, TypeRowCodec> types = new HashMap<>();
+    private final Map<Integer, TypeRowCodec> types = new HashMap<>(HIDDEN);
 
     private final PendingChange pending;
     private final List<DegreeLimit> minima;
@@ -49,7 +56,8 @@ public final class RowMapper {
     RowMapper(Schema schema, PendingChange pending) {
         this.pending = pending;
         this.schema = schema;
-        schema.storedNodes().forEach(type -> types.put(type.number(), new TypeRowCodec(type)));
+        schema.storedNodes()
+                .forEach(type -> types.computeIfAbsent(type.number(), _ -> new TypeRowCodec(type)));
         schema.edges().forEach(type -> types.put(type.number(), new TypeRowCodec(type)));
         declared =
                 Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())

@@ -59,6 +59,9 @@ public final class SchemaSize {
     public static long heapBytes(Schema schema) {
         List<EntityType> types =
                 Stream.<EntityType>concat(schema.storedNodes().stream(), schema.edges().stream())
+                        // All schemas share the hidden types and their codecs.
+                        .filter(type ->
+                                !type.equals(Schema.DATASET) && !type.equals(Schema.BASELINE))
                         .toList();
         // Equal patterns share one program.
         var patterns = new HashMap<String, Long>();

@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -646,5 +648,46 @@ final class DatasetTest {
         graph.post("/merge", Map.of("from", "b"));
         assertThat(graph.query("MATCH ()-[r]->() RETURN toInteger(r.weight) AS w ORDER BY w"))
                 .isEqualTo("[[1],[2],[3],[4]]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TYPED", "OPEN"})
+    void graphMlRelationshipsGetNoInferredKey(Kind kind) {
+        ImportedGraph graph =
+                ImportedGraph.create(server, "g" + serial++, kind, "a.graphml", payments(10));
+        String all = "MATCH ()-[r]->() RETURN r.amount, r.approved ORDER BY r.amount, r.approved";
+        graph.query("MATCH ()-[r]->() SET r.approved = true");
+
+        assertThat(graph.load(Map.of(), "a.graphml", payments(9000)).status()).isEqualTo(422);
+        assertThat(graph.load(SYNC, "a.graphml", payments(9000)).code())
+                .isEqualTo("merge_conflict");
+        ok(graph.load(SYNC, "a.graphml", payments(5, 10, 5)));
+        assertThat(graph.query(all)).isEqualTo("[[5,false],[5,false],[10,true]]");
+        ok(graph.load(SYNC, "a.graphml", payments(10, 5)));
+        assertThat(graph.query(all)).isEqualTo("[[5,false],[10,true]]");
+    }
+
+    @Test
+    void graphMlRelationshipsKeepTheirChosenKey() {
+        ImportedGraph graph = create(Kind.OPEN);
+        ok(graph.load(Map.of("by", Map.of("Edge", "amount")), "a.graphml", payments(1, 2)));
+        ok(graph.load(Map.of(), "a.graphml", payments(2).replace("false", "true")));
+        assertThat(graph.query("MATCH ()-[r:Edge]->() RETURN r.approved ORDER BY r.amount"))
+                .isEqualTo("[[false],[true]]");
+    }
+
+    private static String payments(int... amounts) {
+        return
+"""
+<graphml><key id='a' for='edge' attr.name='amount' attr.type='long'/>
+<key id='b' for='edge' attr.name='approved' attr.type='boolean'/>
+<graph edgedefault='directed'><node id='x'/><node id='y'/>%s</graph></graphml>
+"""
+                .formatted(
+                        IntStream.of(amounts)
+                                .mapToObj(
+                                        "<edge source='x' target='y'><data key='a'>%d</data><data key='b'>false</data></edge>"
+                                                ::formatted)
+                                .collect(Collectors.joining()));
     }
 }

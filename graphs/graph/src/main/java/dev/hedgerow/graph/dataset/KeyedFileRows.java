@@ -34,7 +34,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Rows that have the types and keys of the graph's schema. */
-final class StoredFileRows implements FileRows {
+final class KeyedFileRows implements FileRows {
     private final RowMapper rows;
     private final SourceLocations locations;
     private final Ids ids;
@@ -45,7 +45,7 @@ final class StoredFileRows implements FileRows {
     /** The rows of types with generated ids, which get a hash of their values instead. */
     private final ExternalSorter keyless;
 
-    StoredFileRows(GraphContext context, String branch, RowMapper rows, SourceLocations locations) {
+    KeyedFileRows(GraphContext context, String branch, RowMapper rows, SourceLocations locations) {
         this.rows = rows;
         this.locations = locations;
         ids = new Ids(context.environment());

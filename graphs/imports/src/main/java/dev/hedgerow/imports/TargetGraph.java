@@ -1,14 +1,15 @@
 package dev.hedgerow.imports;
 
 import dev.hedgerow.files.Row;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** The rows of an existing graph, to which the files of an import can refer. */
 @FunctionalInterface
-public interface StoredRows {
+public interface TargetGraph {
     /** A graph without rows. */
-    StoredRows NONE = (_, _) -> {};
+    TargetGraph NONE = (_, _) -> {};
 
     /** Passes the rows of some types, each with whether a sync of its type can delete it. */
     void read(Set<String> types, BiConsumer<Row, Boolean> action);
@@ -17,5 +18,10 @@ public interface StoredRows {
     default String remedy(String type) {
         return "Remove %s and the edge types that use it from the schema, with 'hedgerow schema apply'. That deletes their rows, so import their files again, with these choices"
                 .formatted(type);
+    }
+
+    /** By type, the property that users have chosen as the key of a graph file's relationships. */
+    default Map<String, String> relationshipKeys() {
+        return Map.of();
     }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An imported entity keeps its id, even if a user has changed its key. If it was deleted and
  * another entity has its key, as after {@code unify}, the baseline follows that one.
  */
-final class StoredEntities implements AutoCloseable {
+final class EntityMatcher implements AutoCloseable {
     private static final int CANDIDATE_BYTES = 300;
     private static final int FREE_CANDIDATES = 100;
     private static final List<Rank> RANKS = List.of(Rank.values());
@@ -53,7 +53,7 @@ final class StoredEntities implements AutoCloseable {
     /**
      * @param moves receives an imported entity that was deleted, and the one in its place
      */
-    StoredEntities(LoadRequest.Limits limits, BiConsumer<Ref, Ref> moves) {
+    EntityMatcher(LoadRequest.Limits limits, BiConsumer<Ref, Ref> moves) {
         sorter = new ExternalSorter(limits.folder(), limits.partBytes());
         this.moves = moves;
     }
@@ -163,7 +163,7 @@ final class StoredEntities implements AutoCloseable {
                         : Stream.concat(
                                 Stream.concat(of.apply(Rank.IMPORTED).stream(), foreign.stream()),
                                 deleted.stream().skip(foreign.size()));
-        return found.map(StoredEntities::id).toList();
+        return found.map(EntityMatcher::id).toList();
     }
 
     private static UUID id(Ref ref) {

@@ -61,10 +61,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The files name a node by a <i>handle</i>: a table by label and key, and a graph file by an id
  * of its own. The nodes and the ends of relationships are sorted by handle, and get the ids of the
- * {@link StoredEntities} with their keys, or new ones. Then the same happens to the relationships,
+ * {@link EntityMatcher} with their keys, or new ones. Then the same happens to the relationships,
  * by ends, type and key.
  */
-final class OpenFileRows implements FileRows {
+final class MatchedFileRows implements FileRows {
     /** Of the combinations of labels. */
     private static final int SHAPES_MAX = 10_000;
 
@@ -84,6 +84,7 @@ final class OpenFileRows implements FileRows {
     private final Violations violations = new LoadViolations(Loader.VIOLATIONS_MAX);
     private final Map<String, List<String>> nodeKeys = new HashMap<>();
     private final Map<String, Set<List<String>>> typeKeys = new HashMap<>();
+    private final Set<String> keylessTypes = new HashSet<>();
     private final List<Shape> shapes = new ArrayList<>();
     private final List<List<String>> identities = new ArrayList<>();
     private final Map<Shape, Integer> shapeNumbers = new HashMap<>();
@@ -142,7 +143,7 @@ final class OpenFileRows implements FileRows {
         }
     }
 
-    OpenFileRows(
+    MatchedFileRows(
             ImportRequest.Files files,
             Datasets datasets,
             Baseline baseline,
@@ -178,6 +179,10 @@ final class OpenFileRows implements FileRows {
                     .forEach(type ->
                             typeKeys.computeIfAbsent(type.declaredName(), _ -> new HashSet<>())
                                     .add(keyOf(type)));
+            schema.edges().stream()
+                    .filter(type -> type.isMulti() && type.key().isEmpty())
+                    .map(EdgeType::declaredName)
+                    .forEach(keylessTypes::add);
         }
         byHandle = newSorter();
         byKey = newSorter();
@@ -368,7 +373,7 @@ final class OpenFileRows implements FileRows {
 
     private Tuple keyOfRelationship(
             Tuple nodeIds, String type, List<String> key, OpenValues.ByName values) {
-        boolean isUnique = tables.isPresent() || !key.isEmpty();
+        boolean isUnique = !key.isEmpty() || !isKeyless(type);
         List<String> names = isUnique ? key : values.names();
         return Tuple.of(isUnique, nodeIds, type, Tuple.ofAll(names), texts(names, values));
     }
@@ -426,7 +431,7 @@ final class OpenFileRows implements FileRows {
         BiConsumer<Ref, Ref> move = (from, to) -> baseline.move(from, to, out);
         try (byHandle;
                 var stored =
-                        new StoredEntities(
+                        new EntityMatcher(
                                 datasets.context.loads(),
                                 move.andThen(
                                         (from, to) -> movedNodes.put(from.tuple(), to.tuple())))) {
@@ -443,7 +448,7 @@ final class OpenFileRows implements FileRows {
             moveEnds(movedNodes);
         }
         try (var paired = pairEnds(found);
-                var stored = new StoredEntities(datasets.context.loads(), move)) {
+                var stored = new EntityMatcher(datasets.context.loads(), move)) {
             stored.read(
                     baseline,
                     relationships,
@@ -484,7 +489,7 @@ final class OpenFileRows implements FileRows {
                 });
     }
 
-    private Optional<UUID> find(StoredEntities stored, byte[] key, Mention row) {
+    private Optional<UUID> find(EntityMatcher stored, byte[] key, Mention row) {
         List<UUID> ids = stored.find(key);
         if (ids.size() > 1) {
             refuse(
@@ -498,7 +503,7 @@ final class OpenFileRows implements FileRows {
     /**
      * Finds the nodes of graph files by each of their labels. The result takes ascending handles.
      */
-    private BiFunction<byte[], Mention, Optional<UUID>> matches(StoredEntities stored) {
+    private BiFunction<byte[], Mention, Optional<UUID>> matches(EntityMatcher stored) {
         ExternalSorter matches = newSorter();
         try (byKey) {
             var sorted = new PeekingCursor(byKey.sorted());
@@ -614,7 +619,7 @@ final class OpenFileRows implements FileRows {
         return paired;
     }
 
-    private void joinRelationships(PeekingCursor sorted, StoredEntities stored, Sink result) {
+    private void joinRelationships(PeekingCursor sorted, EntityMatcher stored, Sink result) {
         for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
             Tuple key = Tuple.decode(first.key());
             List<UUID> nodeIds = List.of(id(key.tuple(1), 0), id(key.tuple(1), 1));
@@ -653,8 +658,11 @@ final class OpenFileRows implements FileRows {
 
     @Override
     public boolean isKeyless(MergedRow relationship) {
-        return tables.isEmpty()
-                && !typeKeys.containsKey(((Ref.EdgeRef) relationship.ref()).key().string(0));
+        return isKeyless(((Ref.EdgeRef) relationship.ref()).key().string(0));
+    }
+
+    private boolean isKeyless(String type) {
+        return tables.isEmpty() ? !typeKeys.containsKey(type) : keylessTypes.contains(type);
     }
 
     @Override
