@@ -172,8 +172,12 @@ class Memory:
         return build(MemoryWrite, written)
 
     def propose(self, message: str | None = None) -> MemoryProposal:
-        """Opens or updates the review of all that the agent has remembered and forgotten."""
-        return build(MemoryProposal, self._post("propose", {"message": message}))
+        """Opens or updates the review of all that the agent has remembered and forgotten.
+
+        A message answers the feedback of this scope, and so resubmits a returned review.
+        """
+        body = {"message": message, "scope": self.scope}
+        return build(MemoryProposal, self._post("propose", body))
 
     def _post(self, action: str, body: Mapping[str, Any], key: str | None = None) -> Any:
         token = None if self.agent is None else self._tokens.secret(self.name, self.agent)

@@ -311,23 +311,31 @@ class ReviewEffect:
 
 
 @dataclass(frozen=True, slots=True)
-class ReviewReturn:
-    """The message of a reviewer to the author."""
+class ReviewEvent:
+    """One entry of a review's timeline."""
 
+    review: str
+    #: Its position, from 1
+    id: int
+    kind: str
     actor: str
     at: datetime
-    message: str
-
-
-@dataclass(frozen=True, slots=True)
-class LeftOut:
-    """Rows that a reviewer has returned to the merge base."""
-
-    actor: str
-    reason: str
-    rows: int
-    #: The first 100, a line each; none after an erasure in the graph
+    #: Whether its actor could decide the review. Only such texts reach agents.
+    by_reviewer: bool
+    #: Of the rows or conflicts that it concerns
+    count: int
+    #: The first of them, an escaped line each; none after an erasure in the graph
     changes: tuple[str, ...]
+    #: A comment or reason, as unescaped plain text; for ``retitled``, the former title
+    text: str | None = None
+    #: The commit of the branch that its actor had read, or that of the merge
+    commit: str | None = None
+    #: The id of the row or group that a comment refers to
+    change: str | None = None
+    #: The review that undoes this one; for ``opened``, the one that this undoes
+    related: str | None = None
+    #: Who has removed its text
+    redacted_by: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -345,11 +353,13 @@ class Approvals:
 class Review:
     """A request to merge a branch, which waits for a caller who may."""
 
+    #: Its number within the graph, from 1
     id: str
     from_: str
     into: str
+    #: Stays the same over all rounds, unless an author sets another
     title: str
-    message: str
+    description: str
     #: Who asked for the merge
     author: str
     created_at: datetime
@@ -360,14 +370,18 @@ class Review:
     #: What the merge would do now, with the stored decisions. Absent if the review has ended, while
     #: the server is too busy, and in lists.
     effect: ReviewEffect | None = None
-    #: The last time that a reviewer gave it back to its author
-    returned: ReviewReturn | None = None
-    #: Why it was closed without a merge
-    reason: str | None = None
     #: The commit of the merge
     merged: str | None = None
-    #: What reviewers have taken out of the branch; absent in lists
-    left_out: tuple[LeftOut, ...] = ()
+    #: All events, the oldest first; absent in lists
+    timeline: tuple[ReviewEvent, ...] = ()
+    #: How a reviewer has refused earlier work of a branch with this name, or of its parent
+    earlier: ReviewEvent | None = None
+    #: The id of the event in which the caller last approved, returned, trimmed or commented on this
+    #: open review; send it as ``since``
+    last_review: int | None = None
+    #: The number of facts that a standing branch has proposed since ``commit``. They wait for an
+    #: update or for the next review.
+    newer_facts: int | None = None
     #: Why the rule of ``into`` has not merged it
     not_automatic: str | None = None
     #: Absent if there are none and none are needed, and in lists
@@ -505,22 +519,6 @@ class MemoryLink:
 
 
 @dataclass(frozen=True, slots=True)
-class MemoryNotice:
-    """A decision of a reviewer. Exactly one response has it, and a proposal without a message has
-    none.
-    """
-
-    kind: Literal["left-out", "rejected", "returned"]
-    review: str
-    actor: str
-    reason: str
-    #: That have left the caller's branch or returned to it
-    rows: int
-    #: The first of them as they were proposed, a line each
-    changes: tuple[str, ...]
-
-
-@dataclass(frozen=True, slots=True)
 class MemoryProposal:
     """The review of a standing branch."""
 
@@ -528,7 +526,7 @@ class MemoryProposal:
     review: str | None = None
     #: ``merged`` if a rule has accepted it
     state: Literal["open", "returned", "merged", "closed"] | None = None
-    notices: tuple[MemoryNotice, ...] = ()
+    notices: tuple[ReviewEvent, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -552,7 +550,7 @@ class MemoryWrite:
     deleted: tuple[str, ...]
     #: The number of all deleted facts
     deleted_facts: int
-    notices: tuple[MemoryNotice, ...]
+    notices: tuple[ReviewEvent, ...]
     warnings: tuple[str, ...]
     #: If the request has opened a review
     proposal: MemoryProposal | None = None
@@ -573,7 +571,7 @@ class Recalled:
     links: tuple[MemoryLink, ...]
     #: A lower bound of the number of others
     more_links: int
-    notices: tuple[MemoryNotice, ...]
+    notices: tuple[ReviewEvent, ...]
     warnings: tuple[str, ...]
 
 

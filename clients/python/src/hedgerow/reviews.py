@@ -10,7 +10,7 @@ from ._display import plain, plain_lines
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .errors import InvalidRequestError
-from .models import Change, Commit, Conflict, Counts, Diff, Review, counts_text
+from .models import Change, Commit, Conflict, Counts, Diff, Review, ReviewEvent, counts_text
 from .operation import await_written
 
 
@@ -50,7 +50,7 @@ class ChangeGroups:
 
 
 class Reviews:
-    """The reviews of one graph: :attr:`Graph.reviews`. Methods take a review or its id."""
+    """The reviews of one graph: :attr:`Graph.reviews`. Methods take a review or its number."""
 
     def __init__(self, transport: Transport, graph: str) -> None:
         self._transport = transport
@@ -65,34 +65,39 @@ class Reviews:
         message: str = "",
         key: str | None = None,
     ) -> Review:
-        """Asks for the merge of a branch, or updates the open review of these branches.
+        """Asks for the merge of a branch, or resubmits its review with ``message`` as a comment.
 
         If the rule of ``into`` allows it, the review is merged when this returns.
         """
         body = {"from": branch, "into": into, "message": message}
         return self._send("POST", self._path(), body | ({"title": title} if title else {}), key)
 
-    def get(self, review: Review | str) -> Review:
+    def get(self, review: Review | int | str) -> Review:
         """A review, with what its merge would do now."""
         return build(Review, self._transport.json(Call("GET", self._path(_id(review)))))
 
-    def changes(self, review: Review | str, *, group: str | None = None, limit: int = 100) -> Diff:
+    def changes(self, review: Review | int | str, *, group: str | None = None, limit: int = 100, since_last_review: bool = False) -> Diff:
         """The rows that the merge would change, or those of a group, with all their values."""
         query = {"limit": limit} | ({"group": group} if group else {}) | _target(review)
+        query |= self._since(review) if since_last_review else {}
         call = Call("GET", self._path(_id(review), "changes"), query)
         return build(Diff, self._transport.json(call))
 
     def groups(
-        self, review: Review | str, *, limit: int = 100, after: str | None = None
-    ) -> ChangeGroups:
-        """What the merge would change, to read or to print."""
+        self, review: Review | int | str, *, limit: int = 100, after: str | None = None, since_last_review: bool = False) -> ChangeGroups:
+        """What the merge would change, to read or to print.
+
+        With ``since_last_review``, only what differs from the version that you last approved,
+        returned, trimmed or commented on.
+        """
         query = {"limit": limit} | ({"after": after} if after else {}) | _target(review)
+        query |= self._since(review) if since_last_review else {}
         call = Call("GET", self._path(_id(review), "groups"), query)
         return build(ChangeGroups, self._transport.json(call))
 
     def leave_out(
         self,
-        review: Review | str,
+        review: Review | int | str,
         *ids: str,
         if_from: str,
         reason: str = "",
@@ -120,14 +125,14 @@ class Reviews:
             )
         return str(result["commit"])
 
-    def conflicts(self, review: Review | str) -> list[Conflict]:
+    def conflicts(self, review: Review | int | str) -> list[Conflict]:
         """The conflicts that have no decision."""
         found = pages(self._transport, self._path(_id(review), "conflicts"), "conflicts")
         return [build(Conflict, each["conflict"]) for each in found if "decision" not in each]
 
     def decide(
         self,
-        review: Review | str,
+        review: Review | int | str,
         conflict: Conflict,
         take: Literal["ours", "theirs", "base"],
         *,
@@ -139,7 +144,7 @@ class Reviews:
 
     def merge(
         self,
-        review: Review | str,
+        review: Review | int | str,
         *,
         if_from: str | None = None,
         message: str | None = None,
@@ -166,17 +171,36 @@ class Reviews:
         call = Call("POST", self._path(_id(review), "merge"), body=body, key=key or new_key())
         return build(Commit, await_written(call, self._transport, f"merge {_id(review)}", progress))
 
-    def approve(self, review: Review | str, *, key: str | None = None) -> Review:
+    def approve(self, review: Review | int | str, *, key: str | None = None) -> Review:
         """Approves as a user who has signed in. Given a review, only what it shows."""
         effect = review.effect if isinstance(review, Review) else None
         body = {"ifFrom": effect.from_commit, "ifDecisions": effect.decisions} if effect else {}
         return self._send("POST", self._path(_id(review), "approve"), body, key)
 
-    def give_back(self, review: Review | str, message: str, *, key: str | None = None) -> Review:
+    def give_back(self, review: Review | int | str, message: str, *, key: str | None = None) -> Review:
         """Returns a review to its author, with a message that says what to change."""
-        return self._send("POST", self._path(_id(review), "return"), {"message": message}, key)
+        body = {"message": message} | _seen(review)
+        return self._send("POST", self._path(_id(review), "return"), body, key)
 
-    def close(self, review: Review | str, reason: str = "", *, key: str | None = None) -> Review:
+    def comment(self, review: Review | int | str, message: str, *, change: str | None = None, key: str | None = None) -> Review:
+        """Comments on a review, or on the group or row with the id ``change``."""
+        body = {"message": message} | ({"change": change} if change else {}) | _seen(review)
+        return self._send("POST", self._path(_id(review), "comments"), body, key)
+
+    def redact(self, review: Review | int | str, comment: int, *, key: str | None = None) -> Review:
+        """Removes the text of the event with this id. Needs the right to administer."""
+        return self._send("POST", self._path(_id(review), "redact"), {"comment": comment}, key)
+
+    def update(self, review: Review | int | str, *, key: str | None = None) -> Review:
+        """Adds an agent's newer facts to the review of its memory."""
+        return self._send("POST", self._path(_id(review), "update"), {}, key)
+
+    def feedback(self) -> tuple[ReviewEvent, ...]:
+        """The first 20 messages of reviewers that you have not answered."""
+        found = self._transport.json(Call("GET", path("graphs", self._graph, "feedback")))
+        return tuple(build(ReviewEvent, each) for each in found["events"])
+
+    def close(self, review: Review | int | str, reason: str = "", *, key: str | None = None) -> Review:
         """Ends a review without a merge.
 
         The review of a memory is rejected: the rows that the given `Review` has leave the agent's
@@ -187,7 +211,7 @@ class Reviews:
             body["ifFrom"] = review.commit
         return self._send("POST", self._path(_id(review), "close"), body, key)
 
-    def undo(self, review: Review | str, *, key: str | None = None) -> Review:
+    def undo(self, review: Review | int | str, *, key: str | None = None) -> Review:
         """Opens a review that undoes the merge of this one."""
         return self._send("POST", self._path(_id(review), "undo"), {}, key)
 
@@ -202,6 +226,16 @@ class Reviews:
         found = pages(self._transport, self._path(), "reviews", limit, state=state)
         return [build(Review, each) for each in found]
 
+    def _since(self, review: Review | int | str) -> dict[str, int]:
+        whole = review if isinstance(review, Review) and review.timeline else self.get(review)
+        if whole.last_review is None:
+            raise InvalidRequestError(
+                f"Review {whole.id} must be open, and you must have reviewed it before",
+                code="invalid_request",
+                fix="leave since_last_review out",
+            )
+        return {"since": whole.last_review}
+
     def _path(self, *segments: str) -> str:
         return path("graphs", self._graph, "reviews", *segments)
 
@@ -210,11 +244,17 @@ class Reviews:
         return build(Review, self._transport.json(call))
 
 
-def _target(review: Review | str) -> dict[str, str]:
+def _target(review: Review | int | str) -> dict[str, str]:
     """A review is read with the target of its effect, because its merge is bound to that."""
     effect = review.effect if isinstance(review, Review) else None
     return {"intoCommit": effect.into_commit} if effect else {}
 
 
-def _id(review: Review | str) -> str:
-    return review if isinstance(review, str) else review.id
+def _seen(review: Review | int | str) -> dict[str, str]:
+    """Only a review with its effect says which commit the caller has read."""
+    effect = review.effect if isinstance(review, Review) else None
+    return {"ifFrom": effect.from_commit} if effect else {}
+
+
+def _id(review: Review | int | str) -> str:
+    return review.id if isinstance(review, Review) else str(review)

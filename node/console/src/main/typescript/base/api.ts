@@ -1329,18 +1329,6 @@ export interface LeaveOutResult {
     erasures: string[];
 }
 
-/** Rows that a reviewer has returned to the merge base. */
-export interface LeftOut {
-    actor: string;
-    at: string;
-    /** On the merged branch */
-    commit: string;
-    reason: string;
-    rows: number;
-    /** The first 100, a line each; none after an erasure in the graph */
-    changes: string[];
-}
-
 /** When a branch is deleted. */
 export interface Lifetime {
     /** After its last commit, unless it is protected, or has an open review, a release or an operation */
@@ -1476,6 +1464,8 @@ export interface MemoryBrief {
     waitingFacts: number;
     /** Of all agents, counted up to 100 */
     openReviews: number;
+    /** The unanswered feedback that concerns the scope */
+    notices: ReviewEvent[];
 }
 
 /** A relationship between two entities, by their names. */
@@ -1485,25 +1475,13 @@ export interface MemoryLink {
     to: string;
 }
 
-/** A decision of a reviewer. Exactly one response has it, and a proposal without a message has none. */
-export interface MemoryNotice {
-    kind: "left-out" | "rejected" | "returned";
-    review: string;
-    actor: string;
-    reason: string;
-    /** That have left the caller's branch or returned to it */
-    rows: number;
-    /** The first of them as they were proposed, a line each */
-    changes: string[];
-}
-
 /** The review of a standing branch. */
 export interface MemoryProposal {
     /** Absent if there is nothing to merge */
     review?: string;
     /** `merged` if a rule has accepted it */
     state?: "open" | "returned" | "merged" | "closed";
-    notices: MemoryNotice[];
+    notices: ReviewEvent[];
 }
 
 /** The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same ids, also those that are known or deleted, but no hints at similar facts or entities. */
@@ -1524,7 +1502,7 @@ export interface MemoryWrite {
     deletedFacts: number;
     /** If the request has opened a review */
     proposal?: MemoryProposal;
-    notices: MemoryNotice[];
+    notices: ReviewEvent[];
     warnings: string[];
 }
 
@@ -1543,6 +1521,14 @@ export interface Merge {
     message?: string;
     /** Why an administrator merges although the branch brings commits of another owner, or a check of its review fails */
     reason?: string;
+}
+
+/** The checks that would block the review of a merge. */
+export interface MergeChecks {
+    /** Those that have rows on the result, or cannot run on it */
+    failedChecks: string[];
+    /** Why some of them could not run, by name */
+    checksNotRun: Record<string, string>;
 }
 
 /** The preview of a merge. With violations, the merge would be refused. */
@@ -1579,7 +1565,7 @@ export interface MergeReview {
     ifInto?: string;
     /** The merge is refused if changes and decisions have another digest. Without it, the effect must be that from the opening of the review, and all decisions the caller's own. */
     ifDecisions?: string;
-    /** Default: title and message of the review */
+    /** Default: title and description of the review */
     message?: string;
     /** Why an administrator merges although a check fails, approvals are missing, or the branch brings commits of another owner */
     reason?: string;
@@ -1773,6 +1759,7 @@ export interface OpenReview {
     into?: string;
     /** Default: the first line of the message */
     title?: string;
+    /** The description; a comment if the review exists */
     message?: string;
 }
 
@@ -1965,8 +1952,10 @@ export interface Property {
 
 /** A request for a review. */
 export interface Propose {
-    /** For the reviewer. With one, a returned review is opened again although nothing is new. */
+    /** For the reviewer. It answers the feedback of the scope, and so resubmits a returned review. */
     message?: string;
+    /** Whose feedback the message answers */
+    scope?: string;
 }
 
 /** The open graph that some files describe. */
@@ -2104,7 +2093,7 @@ export interface PutTier {
 /** A request to post events to a URL. */
 export interface PutWebhook {
     url: string;
-    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "cell.unwritable" | "cell.unstable" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "graph.restored" | "review.opened" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
+    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "cell.unwritable" | "cell.unstable" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "graph.restored" | "review.opened" | "review.commented" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
     /** Default: all graphs; `branch.committed` needs one */
     graph?: string;
     /** For `branch.committed`; default: `main` */
@@ -2256,7 +2245,7 @@ export interface Recalled {
     links: MemoryLink[];
     /** A lower bound of the number of others */
     moreLinks: number;
-    notices: MemoryNotice[];
+    notices: ReviewEvent[];
     warnings: string[];
 }
 
@@ -2264,6 +2253,12 @@ export interface Recalled {
 export interface Reconcile {
     /** Whether to make the proposed repairs, which change only the registry */
     apply?: boolean;
+}
+
+/** A request to remove the text of an event. */
+export interface RedactComment {
+    /** Its number in the timeline */
+    comment: number;
 }
 
 /** The commit that readers of a branch see. */
@@ -2383,6 +2378,8 @@ export interface RetainGraph {
 export interface ReturnReview {
     /** What the author should change */
     message: string;
+    /** The commit that you have read. Default: that of your last review, or of the opening */
+    ifFrom?: string;
 }
 
 /** A request to revert a branch to an earlier state. */
@@ -2400,12 +2397,14 @@ export interface RevertTo {
 
 /** A request to merge a branch, which waits for a caller who may. */
 export interface Review {
+    /** Its number within the graph, from 1 */
     id: string;
     graph: string;
     from: string;
     into: string;
+    /** Stays the same over all rounds, unless an author sets another */
     title: string;
-    message: string;
+    description: string;
     /** Who asked for the merge */
     author: string;
     createdAt: string;
@@ -2413,25 +2412,37 @@ export interface Review {
     commit: string;
     /** `open`, `returned`, `merged` or `closed` */
     state: "open" | "returned" | "merged" | "closed";
-    /** The last time that a reviewer gave it back to its author */
-    returned?: ReviewReturn;
     /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the server is too busy, and in lists. */
     effect?: ReviewEffect;
     /** Who merged or closed it */
     endedBy?: string;
     endedAt?: string;
-    /** Why it was closed without a merge */
-    reason?: string;
     /** The commit of the merge */
     merged?: string;
-    /** What reviewers have taken out of the branch; absent in lists */
-    leftOut?: LeftOut[];
+    /** All events, the oldest first; absent in lists */
+    timeline?: ReviewEvent[];
+    /** How a reviewer has refused earlier work of a branch with this name, or of its parent */
+    earlier?: ReviewEvent;
+    /** The id of the event in which the caller last approved, returned, trimmed or commented on this open review; send it as `since` */
+    lastReview?: number;
+    /** The number of facts that a standing branch has proposed since `commit`. They wait for an update or for the next review. */
+    newerFacts?: number;
     /** Why the rule of `into` has not merged it */
     notAutomatic?: string;
     /** Absent if there are none and none are needed, and in lists */
     approvals?: Approvals;
     /** Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows. */
     standing: boolean;
+}
+
+/** A comment on a review. */
+export interface ReviewComment {
+    /** Plain text */
+    message: string;
+    /** The id of the row or group that it refers to */
+    change?: string;
+    /** The commit that you have read. Default: that of your last review, or of the opening */
+    ifFrom?: string;
 }
 
 /** A conflict, and the decision that applies to its present values. */
@@ -2512,18 +2523,45 @@ export interface ReviewEntry {
     erasable: boolean;
 }
 
+/** One entry of a review's timeline. */
+export interface ReviewEvent {
+    review: string;
+    /** Its position, from 1 */
+    id: number;
+    kind: "opened" | "commits-added" | "retitled" | "comment" | "changes-requested" | "resubmitted" | "left-out" | "conflict-resolved" | "approved" | "rejected" | "closed" | "merged" | "undone";
+    actor: string;
+    at: string;
+    /** Whether its actor could decide the review. Only such texts reach agents. */
+    byReviewer: boolean;
+    /** A comment or reason, as unescaped plain text; for `retitled`, the former title */
+    text?: string;
+    /** The commit of the branch that its actor had read, or that of the merge */
+    commit?: string;
+    /** The id of the row or group that a comment refers to */
+    change?: string;
+    /** Of the rows or conflicts that it concerns */
+    count: number;
+    /** The first of them, an escaped line each; none after an erasure in the graph */
+    changes: string[];
+    /** The review that undoes this one; for `opened`, the one that this undoes */
+    related?: string;
+    /** Who has removed its text */
+    redactedBy?: string;
+}
+
+/** What reviewers have told the caller, who has not answered it. */
+export interface ReviewFeedback {
+    /** The first 20; those of open reviews come first */
+    events: ReviewEvent[];
+    /** The number of all, at most 200 */
+    total: number;
+}
+
 /** A page of reviews, newest first. `next` is the position of the next page. */
 export interface ReviewPage {
     graph: string;
     reviews: Review[];
     next?: string;
-}
-
-/** The message of a reviewer to the author. */
-export interface ReviewReturn {
-    actor: string;
-    at: string;
-    message: string;
 }
 
 /** A revoked key. */

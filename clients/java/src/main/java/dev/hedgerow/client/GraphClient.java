@@ -385,7 +385,12 @@ public final class GraphClient {
         return transport.call(
                 ReviewEndpoints.LIST_REVIEW_CHANGES,
                 new ListReviewChangesRequest(
-                        graph, id, Optional.empty(), Optional.empty(), Selection.first(limit)));
+                        graph,
+                        id,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Selection.first(limit)));
     }
 
     /** A page of the conflicts of a review, each with its decision. */
@@ -419,9 +424,13 @@ public final class GraphClient {
 
     /** Gives a review back to its author, with a message that says what to change. */
     public Review returnReview(String id, String message) {
+        return returnReview(id, new Review.ReturnReview(message, Optional.empty()));
+    }
+
+    /** The same, with the commit that the caller has read. */
+    public Review returnReview(String id, Review.ReturnReview request) {
         return transport.call(
-                ReviewEndpoints.RETURN_REVIEW,
-                new ReturnReviewRequest(graph, id, new Review.ReturnReview(message)));
+                ReviewEndpoints.RETURN_REVIEW, new ReturnReviewRequest(graph, id, request));
     }
 
     /**

@@ -90,6 +90,7 @@ public final class Automation {
                                 "graph.stale",
                                 "graph.restored",
                                 "review.opened",
+                                "review.commented",
                                 "review.returned",
                                 "review.trimmed",
                                 "review.merged",

@@ -235,6 +235,14 @@ public final class History {
             Optional<String> next) {}
 
     /**
+     * The checks that would block the review of a merge.
+     *
+     * @param failedChecks those that have rows on the result, or cannot run on it
+     * @param checksNotRun why some of them could not run, by name
+     */
+    public record MergeChecks(List<String> failedChecks, Map<String, String> checksNotRun) {}
+
+    /**
      * A conflict: both branches changed the same row or property in different ways.
      *
      * @param id the id of the conflict: the row, and the property after a dot

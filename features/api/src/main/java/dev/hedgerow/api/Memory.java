@@ -96,7 +96,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             List<String> deleted,
             long deletedFacts,
             Optional<Proposal> proposal,
-            List<Notice> notices,
+            List<Review.Event> notices,
             List<String> warnings) {}
 
     /**
@@ -153,7 +153,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
             List<String> entities,
             List<Link> links,
             long moreLinks,
-            List<Notice> notices,
+            List<Review.Event> notices,
             List<String> warnings) {}
 
     /**
@@ -163,17 +163,26 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * @param waitingFacts the facts that the caller has added, changed or forgotten, and that no
      *     review has merged yet
      * @param openReviews of all agents, counted up to 100
+     * @param notices the unanswered feedback that concerns the scope
      */
     @SchemaName("MemoryBrief")
-    public record Brief(List<Fact> facts, long moreFacts, long waitingFacts, int openReviews) {}
+    public record Brief(
+            List<Fact> facts,
+            long moreFacts,
+            long waitingFacts,
+            int openReviews,
+            List<Review.Event> notices) {}
 
     /**
      * A request for a review.
      *
-     * @param message for the reviewer. With one, a returned review is opened again although nothing
-     *     is new.
+     * @param message for the reviewer. It answers the feedback of the scope, and so resubmits a
+     *     returned review.
+     * @param scope whose feedback the message answers
      */
-    public record Propose(@Constraint(max = 2000) Optional<String> message) {}
+    public record Propose(
+            @Constraint(max = 2000) Optional<String> message,
+            @Constraint(max = 200) Optional<String> scope) {}
 
     /**
      * The review of a standing branch.
@@ -185,21 +194,5 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
     public record Proposal(
             Optional<String> review,
             @Constraint(oneOf = {"open", "returned", "merged", "closed"}) Optional<String> state,
-            List<Notice> notices) {}
-
-    /**
-     * A decision of a reviewer. Exactly one response has it, and a proposal without a message has
-     * none.
-     *
-     * @param rows that have left the caller's branch or returned to it
-     * @param changes the first of them as they were proposed, a line each
-     */
-    @SchemaName("MemoryNotice")
-    public record Notice(
-            @Constraint(oneOf = {"left-out", "rejected", "returned"}) String kind,
-            String review,
-            String actor,
-            String reason,
-            long rows,
-            List<String> changes) {}
+            List<Review.Event> notices) {}
 }

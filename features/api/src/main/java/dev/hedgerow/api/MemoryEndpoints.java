@@ -46,7 +46,7 @@ public interface MemoryEndpoints {
 
     record RecallRequest(String graph, Memory.Recall body) {}
 
-    /** What an agent should know when a conversation starts. It takes no notices. */
+    /** What an agent should know when a conversation starts. */
     Endpoint<BriefRequest, Memory.Brief> BRIEF =
             Endpoint.get("/v1/graphs/{graph}/memory/brief", BriefRequest.class, Memory.Brief.class);
 

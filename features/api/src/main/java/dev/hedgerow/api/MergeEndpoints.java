@@ -1,5 +1,8 @@
 package dev.hedgerow.api;
 
+import dev.hedgerow.api.schema.Constraint;
+import java.util.Optional;
+
 /** Three-way merges: of a branch, and to undo or repeat a commit. */
 public interface MergeEndpoints {
 
@@ -26,6 +29,16 @@ public interface MergeEndpoints {
                     .readOnly();
 
     record PreviewMergeRequest(String graph, History.PreviewMerge body) {}
+
+    /** Runs the checks of {@code into} on the result of a merge, as its review would. */
+    Endpoint<CheckMergeRequest, History.MergeChecks> CHECK_MERGE =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/merge/checks",
+                    CheckMergeRequest.class,
+                    History.MergeChecks.class);
+
+    record CheckMergeRequest(
+            String graph, String from, @Constraint(byDefault = "main") Optional<String> into) {}
 
     /**
      * Resolves conflicts of the kind {@code duplicate} in an open graph, with one commit on the

@@ -13,16 +13,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to merge a branch, which waits for a caller who may.
  *
+ * @param id its number within the graph, from 1
+ * @param title stays the same over all rounds, unless an author sets another
  * @param author who asked for the merge
  * @param commit the newest commit of {@code from} when the author asked
  * @param state {@code open}, {@code returned}, {@code merged} or {@code closed}
- * @param returned the last time that a reviewer gave it back to its author
  * @param effect what the merge would do now, with the stored decisions. Absent if the review has
  *     ended, while the server is too busy, and in lists.
  * @param endedBy who merged or closed it
- * @param reason why it was closed without a merge
  * @param merged the commit of the merge
- * @param leftOut what reviewers have taken out of the branch; absent in lists
+ * @param timeline all events, the oldest first; absent in lists
+ * @param earlier how a reviewer has refused earlier work of a branch with this name, or of its
+ *     parent
+ * @param lastReview the id of the event in which the caller last approved, returned, trimmed or
+ *     commented on this open review; send it as {@code since}
+ * @param newerFacts the number of facts that a standing branch has proposed since {@code commit}.
+ *     They wait for an update or for the next review.
  * @param notAutomatic why the rule of {@code into} has not merged it
  * @param approvals absent if there are none and none are needed, and in lists
  * @param standing whether {@code from} is the standing branch of an agent's memory. The review then
@@ -35,18 +41,19 @@ public record Review(
         String from,
         String into,
         String title,
-        String message,
+        String description,
         String author,
         Instant createdAt,
         String commit,
         @Constraint(oneOf = {"open", "returned", "merged", "closed"}) String state,
-        Optional<Return> returned,
         Optional<Effect> effect,
         Optional<String> endedBy,
         Optional<Instant> endedAt,
-        Optional<String> reason,
         Optional<String> merged,
-        Optional<List<LeftOut>> leftOut,
+        Optional<List<Event>> timeline,
+        Optional<Event> earlier,
+        Optional<Integer> lastReview,
+        Optional<Long> newerFacts,
         Optional<String> notAutomatic,
         Optional<Approvals> approvals,
         boolean standing) {
@@ -77,9 +84,101 @@ public record Review(
     public record Reviews(String graph, List<Review> reviews, Optional<String> next)
             implements Paged {}
 
-    /** The message of a reviewer to the author. */
-    @SchemaName("ReviewReturn")
-    public record Return(String actor, Instant at, String message) {}
+    /**
+     * One entry of a review's timeline.
+     *
+     * @param id its position, from 1
+     * @param byReviewer whether its actor could decide the review. Only such texts reach agents.
+     * @param text a comment or reason, as unescaped plain text; for {@code retitled}, the former
+     *     title
+     * @param commit the commit of the branch that its actor had read, or that of the merge
+     * @param change the id of the row or group that a comment refers to
+     * @param count of the rows or conflicts that it concerns
+     * @param changes the first of them, an escaped line each; none after an erasure in the graph
+     * @param related the review that undoes this one; for {@code opened}, the one that this undoes
+     * @param redactedBy who has removed its text
+     */
+    @SchemaName("ReviewEvent")
+    public record Event(
+            String review,
+            int id,
+            @Constraint(
+                            oneOf = {
+                                "opened",
+                                "commits-added",
+                                "retitled",
+                                "comment",
+                                "changes-requested",
+                                "resubmitted",
+                                "left-out",
+                                "conflict-resolved",
+                                "approved",
+                                "rejected",
+                                "closed",
+                                "merged",
+                                "undone"
+                            })
+                    String kind,
+            String actor,
+            Instant at,
+            boolean byReviewer,
+            Optional<String> text,
+            Optional<String> commit,
+            Optional<String> change,
+            long count,
+            List<String> changes,
+            Optional<String> related,
+            Optional<String> redactedBy) {
+        /** Who did what, such as {@code mia requested changes}. */
+        public String headline() {
+            return actor
+                    + " "
+                    + switch (kind) {
+                        case "opened" ->
+                                "opened it" + related.map(" to undo review "::concat).orElse("");
+                        case "commits-added" -> "added commits";
+                        case "retitled" -> "changed the title, which was";
+                        case "comment" -> "commented";
+                        case "changes-requested" -> "requested changes";
+                        case "left-out" -> "left out " + count + (count == 1 ? " row" : " rows");
+                        case "conflict-resolved" ->
+                                "decided " + count + (count == 1 ? " conflict" : " conflicts");
+                        case "merged" -> "merged it" + commit.map(" as "::concat).orElse("");
+                        case "undone" -> "undid it with review " + related.orElseThrow();
+                        default -> kind + " it";
+                    };
+        }
+    }
+
+    /**
+     * What reviewers have told the caller, who has not answered it.
+     *
+     * @param events the first 20; those of open reviews come first
+     * @param total the number of all, at most 200
+     */
+    @SchemaName("ReviewFeedback")
+    public record Feedback(List<Event> events, int total) {}
+
+    /**
+     * A comment on a review.
+     *
+     * @param message plain text
+     * @param change the id of the row or group that it refers to
+     * @param ifFrom the commit that you have read. Default: that of your last review, or of the
+     *     opening
+     */
+    @SchemaName("ReviewComment")
+    public record Comment(
+            @Constraint(max = 2000) String message,
+            Optional<String> change,
+            Optional<String> ifFrom) {}
+
+    /**
+     * A request to remove the text of an event.
+     *
+     * @param comment its number in the timeline
+     */
+    public record RedactComment(int comment) {}
 
     /**
      * What the merge of a review would do now, with its decisions.
@@ -177,6 +276,7 @@ public record Review(
      *
      * @param from the branch to merge
      * @param title default: the first line of the message
+     * @param message the description; a comment if the review exists
      */
     public record OpenReview(
             String from,
@@ -205,22 +305,10 @@ public record Review(
      * A message for the author.
      *
      * @param message what the author should change
+     * @param ifFrom the commit that you have read. Default: that of your last review, or of the
+     *     opening
      */
-    public record ReturnReview(@Constraint(max = 2000) String message) {}
-
-    /**
-     * Rows that a reviewer has returned to the merge base.
-     *
-     * @param commit on the merged branch
-     * @param changes the first 100, a line each; none after an erasure in the graph
-     */
-    public record LeftOut(
-            String actor,
-            Instant at,
-            String commit,
-            String reason,
-            long rows,
-            List<String> changes) {}
+    public record ReturnReview(@Constraint(max = 2000) String message, Optional<String> ifFrom) {}
 
     /**
      * A request to leave rows out of a review.
@@ -277,7 +365,7 @@ public record Review(
      * @param ifDecisions the merge is refused if changes and decisions have another digest. Without
      *     it, the effect must be that from the opening of the review, and all decisions the
      *     caller's own.
-     * @param message default: title and message of the review
+     * @param message default: title and description of the review
      * @param reason why an administrator merges although a check fails, approvals are missing, or
      *     the branch brings commits of another owner
      */

@@ -23,7 +23,7 @@ public interface ReviewEndpoints {
 
     /**
      * Asks for the merge of a branch, for callers that may not merge it themselves. Two branches
-     * have one review that has not ended: a further request replaces its title and message, and
+     * have one review that has not ended: a further request adds its message as a comment, and
      * opens it again if it was returned. The merge of the branches ends it. If the rule of {@code
      * into} allows it, it is merged at once.
      */
@@ -55,12 +55,15 @@ public interface ReviewEndpoints {
      * @param group lists only the rows of the group, or the row, with this id
      * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A
      *     merged review always has the one before its merge.
+     * @param since the id of an event, such as the review's {@code lastReview}: lists only how the
+     *     result differs from the one that its actor had read
      */
     record ListReviewChangesRequest(
             String graph,
             String review,
             Optional<String> group,
             Optional<String> intoCommit,
+            Optional<Integer> since,
             RowEndpoints.Selection selection) {}
 
     /**
@@ -79,12 +82,15 @@ public interface ReviewEndpoints {
      * @param label lists only groups with rows of this entry of the summary
      * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A
      *     merged review always has the one before its merge.
+     * @param since the id of an event, such as the review's {@code lastReview}: lists only how the
+     *     result differs from the one that its actor had read
      */
     record ListReviewGroupsRequest(
             String graph,
             String review,
             Optional<String> label,
             Optional<String> intoCommit,
+            Optional<Integer> since,
             PageRequest page) {}
 
     /**
@@ -143,6 +149,42 @@ public interface ReviewEndpoints {
                     Review.class);
 
     record ReturnReviewRequest(String graph, String review, Review.ReturnReview body) {}
+
+    /**
+     * Adds a comment, as an author of the review or as a caller who may decide it. An author's
+     * comment answers its feedback. The response has no {@code effect}.
+     */
+    Endpoint<CommentRequest, Review> COMMENT_ON_REVIEW =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/reviews/{review}/comments",
+                    CommentRequest.class,
+                    Review.class);
+
+    record CommentRequest(String graph, String review, Review.Comment body) {}
+
+    /** Removes the text of a comment or reason. Needs the right to administer all branches. */
+    Endpoint<RedactRequest, Review> REDACT_COMMENT =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/reviews/{review}/redact",
+                    RedactRequest.class,
+                    Review.class);
+
+    record RedactRequest(String graph, String review, Review.RedactComment body) {}
+
+    /**
+     * Adds the newer facts of a standing branch to its review. It needs the right to merge, and
+     * makes nobody an author.
+     */
+    Endpoint<OfReview, Review> UPDATE_REVIEW =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/reviews/{review}/update", OfReview.class, Review.class);
+
+    /**
+     * The feedback on the caller's reviews that it has not answered with a comment or another
+     * request to merge.
+     */
+    Endpoint<OfGraph, Review.Feedback> SHOW_FEEDBACK =
+            Endpoint.get("/v1/graphs/{graph}/feedback", OfGraph.class, Review.Feedback.class);
 
     /**
      * Merges the branch with the stored decisions. The checks of {@code into} run on exactly what

@@ -45,6 +45,17 @@ final class FactChanges implements ChangeInterpreter {
     }
 
     @Override
+    public Optional<String> scope(ChangedRow row) {
+        return row.after()
+                .or(row::before)
+                .filter(_ -> has(row, MemorySchema.FACT))
+                .map(state ->
+                        state.properties().get(MemorySchema.SCOPE) instanceof String scope
+                                ? scope
+                                : "");
+    }
+
+    @Override
     public Interpretation interpret(
             List<ChangedRow> rows,
             List<ChangedRow> overruled,

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Review;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -26,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Remembers, recalls, forgets and proposes, on the branch that is the caller's memory. */
 record MemoryResource(Core core, StandingBranches standing) {
@@ -128,10 +130,19 @@ record MemoryResource(Core core, StandingBranches standing) {
         // Main can bring the indexes, so it is merged first.
         Optional<QueryRequest.Merged> unmerged = found.exists() ? found.follow() : Optional.empty();
         MemoryBranch memory = found.prepare();
+        boolean isReviewed = memory.isStanding() && proposes;
+        boolean wasProposed = isReviewed && standing.isProposed(memory.graph(), memory.name());
+        Supplier<MemoryWrite.Result> run =
+                () ->
+                        write.run(
+                                new MemoryWrite.Attempt(
+                                        MemoryView.ofHead(memory, scope), unmerged, commit));
         MemoryWrite.Result result =
-                write.run(
-                        new MemoryWrite.Attempt(
-                                MemoryView.ofHead(memory, scope), unmerged, commit));
+                isReviewed
+                        ? standing.proposing(memory.principal(), memory.graph(), memory.name(), run)
+                        : run.get();
+        List<Review.Event> notices = notices(memory, scope);
+        standing.acknowledge(memory.principal(), memory.graph(), scope, notices, false);
         Optional<Memory.Proposal> proposal = Optional.empty();
         var warnings = new ArrayList<String>();
         if (unmerged.isPresent() && result.withdraws()) {
@@ -140,14 +151,13 @@ record MemoryResource(Core core, StandingBranches standing) {
         }
         try {
             // An open review must not go on offering what the agent has just replaced or forgotten.
-            if (memory.isStanding()
-                    && proposes
-                    && (result.withdraws()
-                            || !standing.isProposed(memory.graph(), memory.name()))) {
-                proposal = Optional.of(propose(memory, Optional.empty()));
+            if (isReviewed && (result.withdraws() || !wasProposed)) {
+                proposal = Optional.of(propose(memory, Optional.empty(), scope));
+            } else if (isReviewed) {
+                standing.offerToRule(memory.principal(), memory.graph(), memory.name());
             }
         } catch (HedgerowException e) {
-            warnings.add("The change is stored, but no review was opened: " + e.getMessage());
+            warnings.add("The change is stored, but its review was not updated: " + e.getMessage());
         }
         return new Memory.Written(
                 result.ids(),
@@ -158,13 +168,14 @@ record MemoryResource(Core core, StandingBranches standing) {
                 result.deleted(),
                 result.deletedFacts(),
                 proposal,
-                notices(memory),
+                notices,
                 warnings);
     }
 
-    private Memory.Proposal propose(MemoryBranch memory, Optional<String> message) {
+    private Memory.Proposal propose(
+            MemoryBranch memory, Optional<String> message, Optional<String> scope) {
         var _ = memory.follow();
-        return standing.propose(memory.principal(), memory.graph(), memory.name(), message);
+        return standing.propose(memory.principal(), memory.graph(), memory.name(), message, scope);
     }
 
     /**
@@ -212,7 +223,8 @@ record MemoryResource(Core core, StandingBranches standing) {
                             state.view().shown(page.facts()),
                             page.more(),
                             waiting(memory),
-                            standing.countOpen(memory.graph(), REVIEWS_COUNTED));
+                            standing.countOpen(memory.graph(), REVIEWS_COUNTED),
+                            notices(memory, Arguments.scope(request.scope())));
                 });
     }
 
@@ -259,7 +271,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                 found.entities(),
                 found.links(),
                 found.moreLinks(),
-                notices(memory),
+                notices(memory, Arguments.scope(request.scope())),
                 warnings);
     }
 
@@ -314,15 +326,18 @@ record MemoryResource(Core core, StandingBranches standing) {
         Optional<String> message =
                 Arguments.optional(request.body().message())
                         .map(text -> Arguments.text("message", text));
-        Memory.Proposal proposal = propose(memory, message);
+        Optional<String> scope = Arguments.scope(request.body().scope());
+        List<Review.Event> notices = notices(memory, scope);
+        Memory.Proposal proposal = propose(memory, message, scope);
         // No agent reads the answer to the proposal at the end of its conversation.
-        return new Memory.Proposal(
-                proposal.review(),
-                proposal.state(),
-                message.isEmpty() ? List.of() : notices(memory));
+        message.ifPresent(_ ->
+                standing.acknowledge(memory.principal(), memory.graph(), scope, notices, true));
+        return new Memory.Proposal(proposal.review(), proposal.state(), notices);
     }
 
-    private List<Memory.Notice> notices(MemoryBranch memory) {
-        return memory.exists() ? standing.takeNotices(memory.graph(), memory.name()) : List.of();
+    private List<Review.Event> notices(MemoryBranch memory, Optional<String> scope) {
+        return memory.exists()
+                ? standing.notices(memory.principal(), memory.graph(), memory.name(), scope)
+                : List.of();
     }
 }

@@ -32,7 +32,7 @@ record Approvals(Core core) {
      * Computes the effect, which is too much work for a transaction. Returns the body of the one
      * that adds the approval, or throws why it cannot: a repeated request must not fail here.
      */
-    BiFunction<Transaction, StoredReview, StoredReview> of(
+    BiFunction<Transaction, StoredReview, ReviewEvent> of(
             ReviewEffects effects,
             Principal principal,
             Graph graph,
@@ -86,7 +86,7 @@ record Approvals(Core core) {
     }
 
     /** An approval of a commit or of decisions that have changed meanwhile does not count. */
-    private StoredReview add(
+    private ReviewEvent add(
             Transaction tx,
             Principal principal,
             Graph graph,
@@ -113,7 +113,9 @@ record Approvals(Core core) {
                         graph.entry().name(),
                         review.id(),
                         commit.toString());
-        return review;
+        return ReviewEvent.of(ReviewEvent.Kind.APPROVED, user, core.environment().clock().instant())
+                .byReviewer(true)
+                .withSeen(new ReviewEvent.Version(commit, effect.into()));
     }
 
     private static List<String> users(
@@ -139,7 +141,7 @@ record Approvals(Core core) {
             CommitTimestamp commit,
             String decisions) {
         return users(reader, graph, review, commit, decisions).stream()
-                .filter(user -> !Principal.person(review.author()).equals(user))
+                .filter(user -> !review.isBy(user))
                 .filter(user ->
                         core.accessTokens()
                                 .standIn(graph.entry().tenant(), user)

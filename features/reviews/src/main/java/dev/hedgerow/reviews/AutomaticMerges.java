@@ -105,6 +105,15 @@ public final class AutomaticMerges {
                         });
     }
 
+    /** Whether there is a rule that has not judged an open review yet. */
+    boolean isDue(Graph graph, StoredReview review) {
+        return review.state() == StoredReview.State.OPEN
+                && reviews.read(now ->
+                        rule(now, graph, review.into()).isPresent()
+                                && ReviewNotes.notAutomatic(now, graph.id(), review.id())
+                                        .isEmpty());
+    }
+
     private static Optional<Rule> rule(Reader reader, Graph graph, String branch) {
         return ReviewNotes.rule(reader, graph.id(), branch)
                 .filter(_ ->
@@ -180,7 +189,9 @@ public final class AutomaticMerges {
         require(
                 rule(reader, graph, review.into()).equals(Optional.of(rule)),
                 "The rule has changed meanwhile: open it again");
-        Optional<String> holder = ReviewNotes.holder(reader, graph.id(), review.from());
+        Optional<String> holder =
+                ReviewNotes.holdOf(reader, graph.id(), review.from(), review.into())
+                        .map(ReviewNotes.Hold::actor);
         require(
                 holder.isEmpty(),
                 "%s has returned, trimmed or rejected this branch",
@@ -259,7 +270,7 @@ public final class AutomaticMerges {
                                                     changed,
                                                     List.of(),
                                                     target,
-                                                    ReviewNotes.refused(core.store(), graph.id())));
+                                                    Timeline.refused(core.store(), graph.id())));
             // The rows are read only if they are few.
             if (interpreter.isEmpty()
                     || rows > ChangeInterpreter.ROWS_PER_ENTRY * rule.perReview().rows()) {

@@ -72,6 +72,22 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     + entry.map(each -> 4L * each.text().length()).orElse(0L);
         }
 
+        /** With an id by which no leave-out can select a larger group of the whole review. */
+        Group renamed() {
+            return !isMany || id.equals(RECREATED)
+                    ? this
+                    : new Group(
+                            ChangedRow.id("since " + id),
+                            kind,
+                            size,
+                            isMany,
+                            title,
+                            rows,
+                            samples,
+                            values,
+                            entry);
+        }
+
         /** Its id is that of its first row, so that this row is never left out alone. */
         static Group of(ChangeInterpreter.Entry entry, List<Row> rows) {
             return new Group(

@@ -22,6 +22,9 @@ public interface ChangeInterpreter {
 
     boolean appliesTo(Schema schema);
 
+    /** The scope of a fact, which is "" if all scopes see it; empty for any other row. */
+    Optional<String> scope(ChangedRow row);
+
     /**
      * @param overruled rows of the merged branch that are in a conflict, or have lost one
      * @param target the state before the changes

@@ -1,7 +1,6 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review.LeaveOut;
-import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.api.Review.Trimmed;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.core.Core;
@@ -9,7 +8,6 @@ import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.change.ChangedRow;
-import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.core.event.Events;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
@@ -35,7 +33,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -96,7 +93,8 @@ final class LeaveOuts {
             long rows,
             long dependents,
             List<String> dependentLines,
-            List<String> lines,
+            List<ReviewEvent.Line> lines,
+            List<String> scopes,
             List<EntityKey.NodeKey> erased) {
         Trimmed result(Optional<CommitTimestamp> commit, List<String> erasures) {
             return new Trimmed(
@@ -137,15 +135,14 @@ final class LeaveOuts {
                 core.once()
                         .of(graph.id())
                         .execute(principal, key, "leave out %s %s".formatted(id, request), _ -> "");
-        Optional<LeftOut> earlier =
-                core.store()
-                        .transact(tx ->
-                                ReviewNotes.leftOut(
-                                        tx, graph.id(), id, digest(principal, request)));
+        Optional<ReviewEvent> earlier =
+                reviews.read(now ->
+                        Timeline.of(graph, review)
+                                .last(now, event -> event.isOfRequest(digest(principal, request))));
         if (earlier.isPresent()) {
             return new Trimmed(
-                    Optional.of(review.isStanding() ? request.ifFrom() : earlier.get().commit()),
-                    earlier.get().rows(),
+                    earlier.get().commit().map(CommitTimestamp::toString),
+                    earlier.get().count(),
                     0,
                     List.of(),
                     List.of());
@@ -218,7 +215,7 @@ final class LeaveOuts {
             Plan plan,
             Optional<CommitTimestamp> into) {
         String id = review.id();
-        String reason = request.reason().orElse("").strip();
+
         CommitTimestamp head = Parameters.commit(request.ifFrom());
 
         var erasures = new ArrayList<String>();
@@ -228,10 +225,10 @@ final class LeaveOuts {
                     StoredReview now = requireChangeable(tx, principal, graph, id);
                     if (review.isStanding()) {
                         var _ = StandingBranches.requireUnchanged(tx, graph, review);
-                        now = plan.restores() ? now.movedTo(reverted) : skipping(now, plan.keys());
+                        StoredReview rest = skipping(now, plan.keys());
+                        now = plan.restores() ? now.movedTo(reverted) : rest;
                     }
-                    ReviewStore.put(tx, events, graph.id(), into.map(now::boundTo).orElse(now));
-                    record(tx, principal, graph, review, request, plan);
+                    record(tx, principal, graph, into.map(now::boundTo).orElse(now), request, plan);
                     erasures.clear();
                     plan.erased()
                             .forEach(node ->
@@ -241,13 +238,7 @@ final class LeaveOuts {
                                                     .value()));
                 };
         var reverts =
-                new RowReverts(
-                        core,
-                        events,
-                        principal,
-                        graph,
-                        review,
-                        ("Left out of " + id + "\n\n" + reason).strip());
+                new RowReverts(core, events, principal, graph, review, "Left out of review " + id);
         CommitTimestamp read =
                 review.isStanding()
                         ? atHead(reverts, plan, decision)
@@ -266,22 +257,23 @@ final class LeaveOuts {
             LeaveOut request,
             Plan plan) {
         String id = review.id();
-        var left =
-                new LeftOut(
-                        principal.actor(),
-                        core.environment().clock().instant(),
-                        "",
-                        request.reason().orElse("").strip(),
-                        plan.rows(),
-                        plan.lines());
-        ReviewNotes.putLeftOut(tx, graph.id(), id, left, digest(principal, request));
-        ReviewNotes.putUnread(tx, graph.id(), review, StandingBranches.LEFT_OUT);
-        ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
-        events.emit(
+        CommitTimestamp seen =
+                review.isStanding()
+                        ? Parameters.commit(request.ifFrom())
+                        : StoredReview.THIS_COMMIT;
+        ReviewStore.put(
                 tx,
-                graph.id(),
-                EventType.REVIEW_TRIMMED,
-                Map.of("review", id, "from", review.from(), "into", review.into()));
+                events,
+                graph,
+                review,
+                reviews.event(ReviewEvent.Kind.LEFT_OUT, principal)
+                        .byReviewer(true)
+                        .withText(request.reason().orElse(""))
+                        .withChanges(plan.rows(), plan.lines())
+                        .withScopes(plan.scopes())
+                        .withSeen(new ReviewEvent.Version(seen, graph.head(review.into())))
+                        .withSkipped(review.isStanding() ? plan.keys() : Set.of())
+                        .ofRequest(digest(principal, request)));
         new ReviewAudit(core)
                 .leftOut(
                         tx, principal, graph, id, plan.rows(), Parameters.commit(request.ifFrom()));
@@ -356,7 +348,11 @@ final class LeaveOuts {
                                     source.name(),
                                     isShared ? "shared" : "protected"));
         }
-        if (ReviewNotes.leftOut(tx, graph.id(), id).size() >= PER_REVIEW_MAX) {
+        if (Timeline.of(graph, review)
+                        .events(tx)
+                        .filter(event -> event.kind() == ReviewEvent.Kind.LEFT_OUT)
+                        .count()
+                >= PER_REVIEW_MAX) {
             throw wrongState(
                     review,
                     "was trimmed %d times: return it to its author".formatted(PER_REVIEW_MAX));
@@ -393,12 +389,15 @@ final class LeaveOuts {
             addDependents(keys, base, source);
             review.part().ifPresent(part -> keys.removeAll(part.without()));
             requireSameMeaning(review, keys, base, source);
-            Function<Stream<EntityKey>, List<String>> lines =
+            Function<Stream<EntityKey>, List<ReviewEvent.Line>> lines =
                     some ->
                             RowReverts.describe(
                                     core, reviews.interpreter(), graph, some, base, source);
-            List<String> all = lines.apply(keys.stream());
-            List<String> dependents = lines.apply(keys.stream().skip(selected));
+            List<ReviewEvent.Line> all = lines.apply(keys.stream());
+            List<String> dependents =
+                    lines.apply(keys.stream().skip(selected)).stream()
+                            .map(ReviewEvent.Line::text)
+                            .toList();
             int count = keys.size();
             boolean restores =
                     keys.stream().anyMatch(key -> ReviewIndex.between(key, base, base).isPresent());
@@ -413,6 +412,7 @@ final class LeaveOuts {
                     count - selected,
                     dependents,
                     all,
+                    RowReverts.scopes(reviews.interpreter(), review, keys, base, source),
                     request.erase().orElse(false)
                             ? erasable(graph, review, opened.index(), request.ids())
                             : List.of());

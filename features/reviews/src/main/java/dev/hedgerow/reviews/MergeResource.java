@@ -92,6 +92,7 @@ final class MergeResource {
                         MergeEndpoints.PREVIEW_MERGE,
                         (call, request) ->
                                 preview(call, request.graph(), Source.BRANCH, request.body())),
+                Route.of(MergeEndpoints.CHECK_MERGE, this::check),
                 Route.replying(ReviewEndpoints.MERGE_REVIEW, this::mergeReview)
                         .needs(Privilege.APPROVE, Source.BRANCH.verb())
                         .auditedByItself(),
@@ -185,6 +186,21 @@ final class MergeResource {
     private MergePreview preview(
             Principal principal, Graph graph, MergeRequest request, MergePreview.Page listing) {
         return core.preview(principal, graph, () -> graph.previewMerge(request, listing));
+    }
+
+    private History.MergeChecks check(Call call, MergeEndpoints.CheckMergeRequest request) {
+        Graph graph =
+                authorizer.graph(call.principal(), Privilege.READ, PREVIEW_MERGE, request.graph());
+        Checks.Result result =
+                reviews.effects()
+                        .check(
+                                call.principal(),
+                                graph,
+                                MergeRequest.of(
+                                        request.from(),
+                                        Parameters.branch(request.into()),
+                                        call.principal().actor()));
+        return new History.MergeChecks(result.failed(), result.notRun());
     }
 
     private static MergeRequest.Heads heads(Optional<String> from, Optional<String> into) {
@@ -531,6 +547,7 @@ final class MergeResource {
             }
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
                 endBranch(graph, request, effect.from(), outcome);
+                reviews.withdrawEmptySuccessor(principal, graph, review);
                 return outcome;
             }
             turn.overtaken();
@@ -568,9 +585,7 @@ final class MergeResource {
     }
 
     static String message(StoredReview review) {
-        return review.message().startsWith(review.title())
-                ? review.message()
-                : (review.title() + "\n\n" + review.message()).strip();
+        return (review.title() + "\n\n" + review.description()).strip();
     }
 
     /** A repeated request gets the same message, whatever has been merged meanwhile. */

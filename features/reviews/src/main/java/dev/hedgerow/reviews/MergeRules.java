@@ -44,11 +44,18 @@ final class MergeRules {
         return Optional.empty();
     }
 
+    /** Whether the caller may approve, return and merge reviews into the target branch. */
+    static boolean mayDecide(Principal principal, Graph graph, StoredReview review) {
+        return graph.findBranch(review.into())
+                .filter(into ->
+                        Authorizer.allows(principal, Privilege.APPROVE, graph.entry(), into))
+                .isPresent();
+    }
+
     /** The tokens and agents of a user count as that user. */
     static boolean isAuthor(String person, Graph graph, StoredReview review) {
         Predicate<String> isOwn = actor -> Principal.person(actor).equals(person);
-        return isOwn.test(review.author())
-                || graph.hasMissingCommitBy(isOwn, review.into(), review.from());
+        return review.isBy(person) || graph.hasMissingCommitBy(isOwn, review.into(), review.from());
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
@@ -39,7 +38,12 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
      * @param seen the commit of the review that the caller has read
      */
     boolean tryReject(
-            Call call, Graph graph, StoredReview review, Optional<CommitTimestamp> seen, End end) {
+            Call call,
+            Graph graph,
+            StoredReview review,
+            Optional<CommitTimestamp> seen,
+            End end,
+            String reason) {
         Principal principal = call.principal();
         if (!review.isStanding()
                 || (!Authorizer.allows(
@@ -61,7 +65,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                                 ReviewResource.CLOSE_REVIEW,
                                 graph.id().value(),
                                 review.into());
-        String act = "reject %s %s %s".formatted(review.id(), seen, end.reason());
+        String act = "reject %s %s %s".formatted(review.id(), seen, reason);
         // The key only binds the request, whose repetition finds the review closed by its caller.
         boolean isRepeated = core.once().of(graph.id()).execute(call, act, _ -> "").replayed();
         if (!isRepeated
@@ -70,15 +74,16 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
             MergeRules.requireCommit(
                     review.requireOpen(),
                     new MergeRules.Seen(seen, Optional.empty(), Map.of()).commit(review));
-            reject(principal, graph, review, end);
+            reject(principal, graph, review, end, reason);
         }
         return true;
     }
 
-    private void reject(Principal principal, Graph graph, StoredReview review, End end) {
+    private void reject(
+            Principal principal, Graph graph, StoredReview review, End end, String reason) {
         Set<EntityKey> changed = new LinkedHashSet<>(graph.changedBySource(review.merge(Map.of())));
         changed.removeIf(key -> key.type().equals(OpenRow.RETIRED));
-        LeftOut left = record(graph, review, changed, end);
+        ReviewEvent event = event(graph, review, changed, end).withText(reason);
         RowReverts.addRetiredIds(changed);
         var _ =
                 new RowReverts(
@@ -87,7 +92,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                                 principal,
                                 graph,
                                 review,
-                                ("Rejected " + review.id() + "\n\n" + end.reason()).strip())
+                                "Rejected review " + review.id())
                         .revertAtHead(
                                 (target, branch) -> {
                                     try (GraphView proposed =
@@ -96,20 +101,23 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
                                                 changed, target, proposed, branch);
                                     }
                                 },
-                                (tx, _) -> {
+                                (tx, head) -> {
                                     core.accessTokens().requireNotRevoked(tx, principal);
                                     StoredReview now =
                                             StandingBranches.requireUnchanged(tx, graph, review);
                                     ReviewStore.put(
-                                            tx, events, graph.id(), now.ended(State.CLOSED, end));
-                                    ReviewNotes.putLeftOut(tx, graph.id(), review.id(), left, "");
-                                    ReviewNotes.putUnread(
-                                            tx, graph.id(), review, StandingBranches.REJECTED);
-                                    ReviewNotes.hold(
-                                            tx,
-                                            graph.id(),
-                                            review.from(),
-                                            Optional.of(principal.actor()));
+                                            tx, events, graph, now.ended(State.CLOSED, end), event);
+                                    if (ReviewNotes.hasNewerProposal(tx, graph.id(), now)) {
+                                        var _ =
+                                                ReviewStore.createStanding(
+                                                        tx,
+                                                        events,
+                                                        graph,
+                                                        now.from(),
+                                                        new ReviewEvent.Version(
+                                                                head, graph.head(now.into())),
+                                                        end.at());
+                                    }
                                     new ReviewAudit(core)
                                             .changed(
                                                     tx,
@@ -121,7 +129,7 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
     }
 
     /** The rejected rows as text, the nodes first. */
-    private LeftOut record(Graph graph, StoredReview review, Set<EntityKey> changed, End end) {
+    private ReviewEvent event(Graph graph, StoredReview review, Set<EntityKey> changed, End end) {
         try (GraphView source = graph.view(new ViewAddress.AtCommit(review.commit()));
                 GraphView target = graph.view(new ViewAddress.Head(review.into()))) {
             List<EntityKey> shown =
@@ -133,13 +141,12 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
             Stream<EntityKey> first =
                     shown.stream()
                             .sorted(Comparator.comparing(EntityKey.EdgeKey.class::isInstance));
-            return new LeftOut(
-                    end.actor(),
-                    end.at(),
-                    "",
-                    end.reason(),
-                    shown.size(),
-                    RowReverts.describe(core, interpreter, graph, first, target, source));
+            return ReviewEvent.of(ReviewEvent.Kind.REJECTED, end.actor(), end.at())
+                    .byReviewer(true)
+                    .withScopes(RowReverts.scopes(interpreter, review, shown, target, source))
+                    .withChanges(
+                            shown.size(),
+                            RowReverts.describe(core, interpreter, graph, first, target, source));
         }
     }
 

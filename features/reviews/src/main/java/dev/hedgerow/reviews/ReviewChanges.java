@@ -93,15 +93,22 @@ final class ReviewChanges {
             Map<String, Resolution> decisions,
             Optional<MergeRequest.Part> part,
             Map<String, String> captions,
-            Optional<Key> lastRefusal) {
+            Optional<Key> lastRefusal,
+            @Nullable Version since) {
+        Version since(Version old) {
+            return new Version(
+                    graph, source, epoch, from, into, decisions, part, captions, lastRefusal, old);
+        }
+
         long heapBytes() {
             return HeapSize.of(
-                    Arrays.asList(
-                            decisions,
-                            decisions.keySet(),
-                            part.orElse(null),
-                            captions,
-                            captions.keySet()));
+                            Arrays.asList(
+                                    decisions,
+                                    decisions.keySet(),
+                                    part.orElse(null),
+                                    captions,
+                                    captions.keySet()))
+                    + (since == null ? 0 : since.heapBytes());
         }
     }
 
@@ -140,6 +147,22 @@ final class ReviewChanges {
             MergeRequest merge,
             Optional<CommitTimestamp> into,
             Function<Opened, T> work) {
+        return open(
+                principal,
+                graph,
+                review,
+                merge,
+                into,
+                (opened, _) -> core.preview(principal, graph, () -> work.apply(opened)));
+    }
+
+    private <T> T open(
+            Principal principal,
+            Graph graph,
+            String review,
+            MergeRequest merge,
+            Optional<CommitTimestamp> into,
+            BiFunction<Opened, Version, T> work) {
         try (GraphView source =
                         graph.view(
                                 merge.source() == MergeRequest.Source.BRANCH
@@ -166,8 +189,9 @@ final class ReviewChanges {
                             merge.part(),
                             captions,
                             isInterpreted(target, source)
-                                    ? ReviewNotes.lastRefusal(core.store(), graph.id())
-                                    : Optional.empty());
+                                    ? Timeline.lastRefusal(core.store(), graph.id())
+                                    : Optional.empty(),
+                            null);
             long rows = reviews.effects().knownRows(graph, review, version.from(), version.into());
             Supplier<ReviewIndex> build =
                     () ->
@@ -183,13 +207,12 @@ final class ReviewChanges {
                                             reviews.interpreter(),
                                             version.lastRefusal()
                                                     .map(_ ->
-                                                            ReviewNotes.refused(
+                                                            Timeline.refused(
                                                                     core.store(), graph.id()))
                                                     .orElse(List.of()),
                                             CACHE_BYTES);
             ReviewIndex index = turns.take(version, () -> cached(principal, graph, version, build));
-            return core.preview(
-                    principal, graph, () -> work.apply(new Opened(index, target, source)));
+            return work.apply(new Opened(index, target, source), version);
         }
     }
 
@@ -212,13 +235,82 @@ final class ReviewChanges {
         return built;
     }
 
-    private <T> T with(
+    /** Runs work on the {@link Interdiff} between the version of an event and the present one. */
+    private <T> T since(
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            Optional<CommitTimestamp> into,
+            int since,
+            BiFunction<Opened, MergeRequest, T> work) {
+        ReviewEvent event =
+                reviews.read(now -> Timeline.of(graph, review).find(now, since))
+                        .filter(each -> each.seen().isPresent())
+                        .orElseThrow(() ->
+                                Call.invalid(
+                                        "'since' must be an event in which somebody has read review %s, such as its 'lastReview', got %d"
+                                                .formatted(review.id(), since)));
+        MergeRequest seen = reviews.read(now -> Interdiff.seenAt(now, graph, review, event));
+        MergeRequest merge = review.merge(reviews.decisions(graph, review));
+        return open(
+                principal,
+                graph,
+                review.id(),
+                seen,
+                event.seen().map(ReviewEvent.Version::into),
+                (old, from) ->
+                        open(
+                                principal,
+                                graph,
+                                review.id(),
+                                merge,
+                                into,
+                                (now, to) -> {
+                                    Opened difference =
+                                            between(principal, graph, old, now, to.since(from));
+                                    return core.preview(
+                                            principal, graph, () -> work.apply(difference, merge));
+                                }));
+    }
+
+    private Opened between(
+            Principal principal, Graph graph, Opened old, Opened now, Version version) {
+        Supplier<ReviewIndex> build =
+                () ->
+                        now.index()
+                                .withChanges(
+                                        visitor -> Interdiff.visit(old, now, visitor),
+                                        old.source(),
+                                        now.source(),
+                                        version.captions(),
+                                        new Namesakes(
+                                                core.queries(), principal, graph, now.target()),
+                                        reviews.interpreter(),
+                                        CACHE_BYTES);
+        return new Opened(
+                turns.take(version, () -> cached(principal, graph, version, build)),
+                old.source(),
+                now.source());
+    }
+
+    /** Runs work on the index of an open or merged review. */
+    <T> T with(
             Principal principal,
             Graph graph,
             String id,
             Optional<String> into,
+            Optional<Integer> since,
             BiFunction<Opened, MergeRequest, T> work) {
         StoredReview review = reviews.find(graph, id);
+        if (since.isPresent()) {
+            return since(
+                    principal,
+                    graph,
+                    review.requireOpen(),
+                    into.map(Parameters::commit),
+                    since.get(),
+                    work);
+        }
         Optional<CommitTimestamp> merged = review.end().flatMap(StoredReview.End::commit);
         if (merged.isPresent()) {
             review.requireSameTarget(graph, merged.get());
@@ -265,6 +357,7 @@ final class ReviewChanges {
                 graph,
                 request.review(),
                 request.intoCommit(),
+                request.since(),
                 (opened, merge) -> {
                     ReviewIndex index = opened.index();
                     if (index.rows().isEmpty()) {
@@ -377,6 +470,7 @@ final class ReviewChanges {
                 graph,
                 request.review(),
                 request.intoCommit(),
+                request.since(),
                 (opened, merge) -> {
                     ReviewIndex index = opened.index();
                     List<ChangeGroups.Group> all = index.groups();

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.Conflicts;
 import dev.hedgerow.api.Review.DecideConflict;
@@ -9,6 +10,7 @@ import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.Commit.Difference;
@@ -29,6 +31,8 @@ import java.util.Optional;
 record ReviewConflicts(Core core, ReviewResource reviews) {
     private static final String DECIDE = "decide about conflicts";
     private static final int DECISIONS_MAX = 10_000;
+    private static final int LINES_MAX = 3;
+    private static final int CONFLICT_CHARS = 200;
 
     List<Route> routes() {
         return List.of(
@@ -94,8 +98,29 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
                 given.toString(),
                 (tx, changed) -> {
                     store(tx, changed.graph(), request.review(), decisions);
-                    return changed.review();
+                    return new ReviewResource.Update(
+                            changed.review(),
+                            reviews.event(ReviewEvent.Kind.CONFLICT_RESOLVED, call.principal())
+                                    .byReviewer(true)
+                                    .withChanges(
+                                            decisions.size(),
+                                            given.stream()
+                                                    .limit(LINES_MAX)
+                                                    .map(ReviewConflicts::line)
+                                                    .toList()));
                 });
+    }
+
+    private static ReviewEvent.Line line(DecideConflict decision) {
+        String choice =
+                decision.take()
+                        .map(side -> side.equals("none") ? "decision withdrawn" : "took " + side)
+                        .orElse("typed a value");
+        return new ReviewEvent.Line(
+                ValueTexts.escaped(Excerpts.cut(decision.conflict(), CONFLICT_CHARS))
+                        + ": "
+                        + choice,
+                ReviewEvent.EVERYWHERE);
     }
 
     private Optional<Decision> decision(Principal principal, DecideConflict given) {

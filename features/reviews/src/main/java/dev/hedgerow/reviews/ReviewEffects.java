@@ -256,6 +256,19 @@ final class ReviewEffects {
                                 "The branch got a commit while the merge was computed: try again"));
     }
 
+    /** Runs the checks of the target branch on the result of a merge. */
+    Checks.Result check(Principal principal, Graph graph, MergeRequest merge) {
+        return check(
+                        principal,
+                        graph,
+                        merge,
+                        new Checked(
+                                graph.sourceCommit(merge),
+                                graph.head(merge.into()),
+                                Checks.Result.PASSED))
+                .result();
+    }
+
     /** Runs the checks on the newest commits, which can be later than the given heads. */
     private Checked check(Principal principal, Graph graph, MergeRequest merge, Checked heads) {
         List<SavedQuery> all = GraphQueries.all(graph, heads.into());

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -122,7 +123,7 @@ record ReviewIndex(
         };
     }
 
-    private static Optional<Change.Kind> kind(Optional<?> before, Optional<?> after) {
+    static Optional<Change.Kind> kind(Optional<?> before, Optional<?> after) {
         return before.isEmpty()
                 ? after.map(_ -> Change.Kind.INSERTED)
                 : Optional.of(after.isEmpty() ? Change.Kind.DELETED : Change.Kind.UPDATED);
@@ -163,6 +164,47 @@ record ReviewIndex(
             collector.clear();
             return byType(graph, merge, target, source, naming);
         });
+    }
+
+    /**
+     * Indexes other changes in place of those of this merge.
+     *
+     * @param changes passes them to its argument
+     * @throws HedgerowException LIMIT_EXCEEDED
+     */
+    ReviewIndex withChanges(
+            Consumer<MergePreview.Visitor> changes,
+            GraphView before,
+            GraphView after,
+            Map<String, String> naming,
+            Captions.Census census,
+            ChangeInterpreter interpreter,
+            long bytesMax) {
+        var collector = new Collector(before, after, new Captions(naming), bytesMax);
+        try {
+            changes.accept(collector);
+            ReviewIndex index =
+                    indexed(
+                                    preview,
+                                    collector,
+                                    census,
+                                    interpreter.appliesTo(preview.schema())
+                                            ? collector.interpret(interpreter, Set.of(), List.of())
+                                            : ChangeInterpreter.Interpretation.NONE)
+                            .orElseThrow(Full::new);
+            return new ReviewIndex(
+                    preview,
+                    index.rows,
+                    index.groups.stream().map(ChangeGroups.Group::renamed).toList(),
+                    index.implied,
+                    index.captions,
+                    index.summary,
+                    index.bytes);
+        } catch (Full _) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "Cannot show only the changes since then: they are too many. Read the whole review");
+        }
     }
 
     /** The rows among which are those that a conflict keeps out of a merge. */

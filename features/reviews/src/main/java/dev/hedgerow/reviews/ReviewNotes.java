@@ -1,8 +1,6 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.api.Memory.Notice;
 import dev.hedgerow.api.Review;
-import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Graphs;
@@ -11,13 +9,11 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,39 +22,33 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 
 /**
- * The rows of what is left out of reviews, and of automatic merges, in subspace 20:
+ * The rows of approvals and automatic merges, in subspace 20:
  *
  * <pre>
- * 'left-out' graph review time  actor, time, reason, rows, lines, digest of the request, commit
  * 'not-automatic' graph review  why the rule has not merged it
- * 'held' graph branch           who has returned, trimmed or rejected a review of the branch
+ * 'held' graph branch target    who has returned, trimmed or rejected which review of the branch
  * 'merge-rule' graph branch     rows, deletions, both per hour, labels or null, who has set it,
  *                               (label, (property…))… to update, (type…) to attach
  * 'merge-usage' graph branch    (minute, rows, deletions)… of the last hour
  * 'merge-turn' graph branch     holder and end of the lease of {@link MergeTurns}
- * 'unread' graph branch time    review and kind of a decision that the agent has not been told
+ * 'proposed' graph branch       the last commit of a standing branch that has asked for a review
  * </pre>
  */
 final class ReviewNotes {
     private static final Subspace SERVICE = new Subspace(20, "service");
-    private static final String LEFT_OUT = "left-out";
+
     private static final String NOT_AUTOMATIC = "not-automatic";
     private static final String HELD = "held";
     private static final String APPROVALS = "approvals";
     private static final String RULE = "merge-rule";
     private static final String USAGE = "merge-usage";
     private static final String TURN = "merge-turn";
-    private static final String UNREAD = "unread";
+    private static final String PROPOSED = "proposed";
 
     private static final List<String> KINDS =
-            List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS, TURN, UNREAD);
-    private static final int REFUSALS_MAX = 200;
-    private static final int REASON = 2;
-    private static final int LINES = 4;
-    private static final String ERASED = "[erased]";
+            List.of(NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS, TURN, PROPOSED);
 
     private ReviewNotes() {}
 
@@ -81,7 +71,12 @@ final class ReviewNotes {
                                 row -> {
                                     var _ =
                                             switch (kind) {
-                                                case LEFT_OUT -> leftOut(row);
+                                                case HELD -> Hold.of(row);
+                                                case PROPOSED ->
+                                                        NamedFields.of(row.tuple())
+                                                                .get(
+                                                                        "commit",
+                                                                        CommitTimestamp.class);
 
                                                 case RULE -> rule(row.tuple());
                                                 case USAGE -> usage(row.tuple());
@@ -92,16 +87,8 @@ final class ReviewNotes {
                 .toList();
     }
 
-    /** The lines quote parts of values, which no search finds, so all of them go. */
     static long redact(TextEraser eraser, GraphId graph, Predicate<String> isErased) {
-        return eraser.redact(Map.of(keys(LEFT_OUT, graph), List.of(LINES)), _ -> true)
-                + eraser.redact(
-                        Map.of(
-                                keys(LEFT_OUT, graph),
-                                List.of(REASON),
-                                keys(NOT_AUTOMATIC, graph),
-                                List.of(0)),
-                        isErased);
+        return eraser.redact(Map.of(keys(NOT_AUTOMATIC, graph), List.of(0)), isErased);
     }
 
     static Key turn(GraphId graph, String branch) {
@@ -109,9 +96,9 @@ final class ReviewNotes {
     }
 
     static void branchDeleted(Transaction tx, GraphId graph, String branch) {
-        List.of(HELD, RULE, USAGE, TURN)
+        // A hold stays, or deleting and recreating a branch would end it.
+        List.of(PROPOSED, RULE, USAGE, TURN)
                 .forEach(kind -> tx.delete(SERVICE.key(kind, graph.value(), branch)));
-        tx.stream(unread(graph, branch)).forEach(row -> tx.delete(row.key()));
     }
 
     /**
@@ -127,7 +114,11 @@ final class ReviewNotes {
             tx.stream(keys(kind, restored)).forEach(row -> tx.delete(row.key()));
         }
         var lost = new ArrayList<String>();
-        for (String kind : List.of(RULE, USAGE, HELD)) {
+        for (Reader.Entry row : tx.stream(keys(HELD, replaced))) {
+            Tuple key = row.key().tuple();
+            tx.put(SERVICE.key(HELD, restored.value(), key.string(2), key.string(3)), row.value());
+        }
+        for (String kind : List.of(RULE, USAGE)) {
             for (Reader.Entry row : tx.stream(keys(kind, replaced))) {
                 String branch = row.key().tuple().string(2);
                 if (exists.test(branch)) {
@@ -140,115 +131,31 @@ final class ReviewNotes {
         return lost;
     }
 
-    static KeyRange unread(GraphId graph, String branch) {
-        return KeyRange.below(SERVICE, Tuple.of(UNREAD, graph.value(), branch));
+    /** Records that a commit asks for a review. */
+    static void putProposed(Transaction tx, GraphId graph, String branch, CommitTimestamp commit) {
+        NamedFields.NONE
+                .with("commit", commit)
+                .put(tx, SERVICE, SERVICE.key(PROPOSED, graph.value(), branch));
+    }
+
+    /** Whether a standing branch has proposed a commit that its review does not cover. */
+    static boolean isBehind(Reader reader, GraphId graph, StoredReview review) {
+        return review.isStanding()
+                && reader.get(SERVICE.key(PROPOSED, graph.value(), review.from()))
+                        .filter(row ->
+                                NamedFields.of(row.tuple())
+                                                .get("commit", CommitTimestamp.class)
+                                                .compareTo(review.commit())
+                                        > 0)
+                        .isPresent();
     }
 
     /**
-     * Records a decision for the agent of a standing branch. It refers to the texts of the review,
-     * so that an erasure reaches them.
+     * {@link #isBehind} for a decision. Only a "no" conflicts with writes, so a busy agent cannot
+     * starve it.
      */
-    static void putUnread(Transaction tx, GraphId graph, StoredReview review, String kind) {
-        if (review.isStanding()) {
-            tx.put(
-                    SERVICE.key(UNREAD, graph.value(), review.from(), tx.stamp()),
-                    Tuple.of(review.id(), kind));
-        }
-    }
-
-    /** Reads a row of {@link #unread}. */
-    static Notice notice(Reader reader, GraphId graph, Reader.Entry unread) {
-        String review = unread.tuple().string(0);
-        String kind = unread.tuple().string(1);
-        if (kind.equals(StandingBranches.RETURNED)) {
-            StoredReview.Return back =
-                    ReviewStore.find(reader, graph, review)
-                            .flatMap(StoredReview::returned)
-                            .orElseThrow();
-            return new Notice(kind, review, back.actor(), back.message(), 0, List.of());
-        }
-        LeftOut left =
-                leftOut(
-                        reader.get(
-                                        SERVICE.key(
-                                                LEFT_OUT,
-                                                graph.value(),
-                                                review,
-                                                unread.key().tuple().stamp(3)))
-                                .orElseThrow());
-        return new Notice(kind, review, left.actor(), left.reason(), left.rows(), left.changes());
-    }
-
-    /**
-     * Records rows that this transaction takes out of a branch.
-     *
-     * @param request tells a repeated request from another one
-     */
-    static void putLeftOut(
-            Transaction tx, GraphId graph, String review, LeftOut left, String request) {
-        tx.putVersionstamped(
-                SERVICE,
-                Tuple.of(LEFT_OUT, graph.value(), review, tx.stamp()),
-                Tuple.of(
-                        left.actor(),
-                        left.at().toEpochMilli(),
-                        left.reason(),
-                        left.rows(),
-                        String.join("\n", left.changes()),
-                        request,
-                        Tuple.COMMIT_STAMP));
-    }
-
-    /** What an earlier request with this digest has left out. */
-    static Optional<LeftOut> leftOut(Reader reader, GraphId graph, String review, String request) {
-        return StreamSupport.stream(
-                        reader.stream(
-                                        KeyRange.below(
-                                                SERVICE, Tuple.of(LEFT_OUT, graph.value(), review)))
-                                .spliterator(),
-                        false)
-                .filter(row -> row.tuple().string(5).equals(request))
-                .findFirst()
-                .map(ReviewNotes::leftOut);
-    }
-
-    /** The lines of what was left out of the newest reviews of a graph, or rejected with them. */
-    static List<String> refused(Store store, GraphId graph) {
-        return refusals(store, graph).stream()
-                .flatMap(row -> leftOut(row).changes().stream())
-                .toList();
-    }
-
-    /** Changes whenever {@link #refused} does, except by an erasure. */
-    static Optional<Key> lastRefusal(Store store, GraphId graph) {
-        return refusals(store, graph).stream()
-                .map(Reader.Entry::key)
-                .max(Comparator.comparing(key -> key.tuple().stamp(3)));
-    }
-
-    private static List<Reader.Entry> refusals(Store store, GraphId graph) {
-        try (var now = store.snapshot()) {
-            return now.scan(keys(LEFT_OUT, graph), REFUSALS_MAX, Reader.Direction.DESCENDING);
-        }
-    }
-
-    /** The oldest first. */
-    static List<LeftOut> leftOut(Reader reader, GraphId graph, String review) {
-        var all = new ArrayList<LeftOut>();
-        reader.stream(KeyRange.below(SERVICE, Tuple.of(LEFT_OUT, graph.value(), review)))
-                .forEach(row -> all.add(leftOut(row)));
-        return all;
-    }
-
-    private static LeftOut leftOut(Reader.Entry entry) {
-        Tuple row = entry.tuple();
-        return new LeftOut(
-                row.string(0),
-                Instant.ofEpochMilli(row.number(1)),
-                row.stamp(6).toString(),
-                row.string(REASON),
-                row.number(3),
-                row.string(LINES).equals(ERASED) ? List.of() : row.string(LINES).lines().toList());
+    static boolean hasNewerProposal(Transaction tx, GraphId graph, StoredReview review) {
+        return isBehind(tx.snapshot(), graph, review) || isBehind(tx, graph, review);
     }
 
     static Optional<String> notAutomatic(Reader reader, GraphId graph, String review) {
@@ -260,13 +167,42 @@ final class ReviewNotes {
         put(tx, NOT_AUTOMATIC, graph, review, reason.map(Tuple::of));
     }
 
-    /** Who keeps the reviews of a branch from being merged automatically. */
-    static Optional<String> holder(Reader reader, GraphId graph, String branch) {
-        return text(reader, HELD, graph, branch);
+    /** A refusal, which keeps rules from merging any branch of the same name. */
+    record Hold(String actor, String review) {
+        static Hold of(Reader.Entry row) {
+            return new Hold(row.tuple().string(0), row.tuple().string(1));
+        }
     }
 
-    static void hold(Transaction tx, GraphId graph, String branch, Optional<String> actor) {
-        put(tx, HELD, graph, branch, actor.map(Tuple::of));
+    private static KeyRange holds(GraphId graph, String branch) {
+        return KeyRange.below(SERVICE, Tuple.of(HELD, graph.value(), branch));
+    }
+
+    /** The hold from a review into this target, or else from any other. */
+    static Optional<Hold> holdOf(Reader reader, GraphId graph, String branch, String into) {
+        return reader.get(SERVICE.key(HELD, graph.value(), branch, into))
+                .or(() ->
+                        reader.scan(holds(graph, branch), 1, Reader.Direction.ASCENDING).stream()
+                                .findFirst())
+                .map(Hold::of);
+    }
+
+    static void hold(Transaction tx, GraphId graph, StoredReview review, String actor) {
+        tx.put(
+                SERVICE.key(HELD, graph.value(), review.from(), review.into()),
+                Tuple.of(actor, review.id()));
+    }
+
+    /**
+     * Ends holds after a merge. One that the branch's own agent may make ends none for other
+     * targets.
+     */
+    static void release(Transaction tx, GraphId graph, StoredReview review, boolean isProtected) {
+        if (isProtected) {
+            tx.stream(holds(graph, review.from())).forEach(row -> tx.delete(row.key()));
+        } else {
+            tx.delete(SERVICE.key(HELD, graph.value(), review.from(), review.into()));
+        }
     }
 
     private static Optional<String> text(Reader reader, String kind, GraphId graph, String name) {

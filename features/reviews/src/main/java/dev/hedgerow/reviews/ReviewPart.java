@@ -43,11 +43,7 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
     @Override
     public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
         var end =
-                new StoredReview.End(
-                        actor,
-                        core.environment().clock().instant(),
-                        Optional.empty(),
-                        "The branch %s was deleted.".formatted(branch));
+                new StoredReview.End(actor, core.environment().clock().instant(), Optional.empty());
         ReviewStore.closeAll(tx, events, graph, branch, end);
         ReviewNotes.branchDeleted(tx, graph, branch);
     }
@@ -68,6 +64,7 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
                                         graph.name(),
                                         graph.created(),
                                         graph.actor()));
+        ReviewStore.inheritIds(tx, graph.id(), successor);
         List<String> lost =
                 ReviewNotes.inherit(
                         tx,
@@ -110,8 +107,7 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
                 + eraser.erase(
                         ReviewStore.keys(graph).getLast(),
                         key -> mentions.conflicts().test(key.tuple().string(3)))
-                + eraser.redact(
-                        Map.of(ReviewStore.changes(graph), ReviewStore.TEXTS), mentions.texts());
+                + ReviewStore.redact(eraser, graph, mentions.texts());
     }
 
     @Override

@@ -8,29 +8,36 @@ import dev.hedgerow.api.ReviewEndpoints.ApproveReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.CloseReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
 import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
-import dev.hedgerow.api.ReviewEndpoints.ReturnReviewRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
+import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.event.Events;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.Parameters;
 import dev.hedgerow.core.route.Route;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.reviews.ReviewEvent.Kind;
 import dev.hedgerow.reviews.StoredReview.Decision;
 import dev.hedgerow.reviews.StoredReview.End;
-import dev.hedgerow.reviews.StoredReview.Return;
 import dev.hedgerow.reviews.StoredReview.State;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,17 +52,17 @@ import java.util.stream.Stream;
  */
 public final class ReviewResource {
     private static final String ASK_MERGE = "ask for a merge";
-    private static final String RETURN_REVIEW = "return a review";
+
+    static final String OPEN_REVIEW = "open a review";
     static final String CLOSE_REVIEW = "close a review";
     static final String READ = "read a review";
 
     static final int MESSAGE_MAX = 2_000;
-    private static final String PREFIX = "rv_";
 
     private final Core core;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
-    private final Ids ids;
+
     private final Events events;
     private final ReviewEffects effects;
     private final Approvals approvals;
@@ -70,7 +77,7 @@ public final class ReviewResource {
         this.authorizer = core.authorizer();
         this.once = core.once();
         this.events = events;
-        this.ids = new Ids(core.environment());
+
         this.effects = new ReviewEffects(core, checks);
     }
 
@@ -78,8 +85,18 @@ public final class ReviewResource {
      * A request to open a review.
      *
      * @param title empty for the first line of the message
+     * @param undoes the review whose merge it undoes
      */
-    public record OpenRequest(String from, String into, Optional<String> title, String message) {}
+    public record OpenRequest(
+            String from,
+            String into,
+            Optional<String> title,
+            String message,
+            Optional<String> undoes) {
+        public OpenRequest(String from, String into, Optional<String> title, String message) {
+            this(from, into, title, message, Optional.empty());
+        }
+    }
 
     List<Route> routes(AutomaticMerges automatic, Rejections rejections) {
         return List.of(
@@ -93,9 +110,6 @@ public final class ReviewResource {
                         ReviewEndpoints.SHOW_REVIEW,
                         (call, request) ->
                                 get(call.principal(), request.graph(), request.review())),
-                Route.of(ReviewEndpoints.RETURN_REVIEW, this::giveBack)
-                        .needs(Privilege.APPROVE, RETURN_REVIEW)
-                        .auditedByItself(),
                 Route.of(ReviewEndpoints.APPROVE_REVIEW, this::approve)
                         .needs(Privilege.APPROVE, ReviewAudit.APPROVE)
                         .auditedByItself(),
@@ -123,7 +137,7 @@ public final class ReviewResource {
 
     /**
      * Asks for a merge. Two branches have at most one review that has not ended: a further request
-     * replaces its commit and the texts that it has, and opens it again if it was returned.
+     * adds its commits and a comment, and opens it again if it was returned.
      *
      * @throws HedgerowException FORBIDDEN if the caller cannot write to {@code from}
      */
@@ -147,44 +161,121 @@ public final class ReviewResource {
                     "A branch cannot be merged into itself: %s".formatted(request.from()));
         }
         limit("message", request.message(), MESSAGE_MAX);
-        // Opening it again is how its author resubmits it, so a request without a text keeps the
-        // old one.
-        Optional<StoredReview> known =
-                findOpen(open, request.from(), request.into())
-                        .filter(each ->
-                                request.message().isEmpty()
-                                        && each.author().equals(principal.actor()));
-        String title =
-                request.title()
-                        .filter(text -> !text.isBlank())
-                        .or(() -> known.map(StoredReview::title))
-                        .orElseGet(() -> StoredReview.title(request.message(), request.from()));
-        limit("title", title, StoredReview.TITLE_MAX);
-        var asked =
-                StoredReview.opened(
-                        PREFIX + ids.body(),
-                        open,
-                        request.from(),
-                        request.into(),
-                        title,
-                        known.map(StoredReview::message).orElse(request.message()),
-                        principal.actor(),
-                        now());
+        limit("title", request.title().orElse(""), StoredReview.TITLE_MAX);
         return once.of(open.id())
-                .execute(principal, key, act, tx -> ask(tx, principal, open, asked))
+                .execute(principal, key, act, tx -> ask(tx, principal, open, request))
                 .text();
     }
 
-    private String ask(Transaction tx, Principal principal, Graph graph, StoredReview asked) {
-        String id = ReviewStore.ask(tx, events, graph, asked);
-        CommitTimestamp commit = ReviewStore.find(tx, graph.id(), id).orElseThrow().commit();
-        audit.write(tx, principal, "open a review", graph, id, commit);
+    private String ask(Transaction tx, Principal principal, Graph graph, OpenRequest request) {
+        for (String branch : List.of(request.from(), request.into())) {
+            // the read conflicts with a deletion, which closes the reviews of the branch
+            if (graph.findBranch(tx, branch).isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.BRANCH_NOT_FOUND, "The graph has no branch '%s'".formatted(branch));
+            }
+        }
+        Optional<String> agent =
+                GraphSettings.standingFor(tx, graph.id(), request.from())
+                        .filter(_ -> request.into().equals(Branch.MAIN));
+        // An older head of a standing branch could have rows that a reviewer has just reverted.
+        CommitTimestamp head =
+                agent.isPresent() ? graph.head(tx, request.from()) : graph.head(request.from());
+        String untitled = StoredReview.defaultTitle(request.from(), agent);
+        String title =
+                request.title()
+                        .filter(text -> !text.isBlank())
+                        .orElse(
+                                request.message().isBlank()
+                                        ? untitled
+                                        : StoredReview.title(request.message(), request.from()));
+        String description = StoredReview.description(request.message(), title);
+        Optional<StoredReview> known =
+                ReviewStore.open(tx, graph.id(), request.from(), request.into());
+        String id = known.map(StoredReview::id).orElseGet(() -> ReviewStore.nextId(tx, graph.id()));
+        StoredReview review =
+                known.orElseGet(() ->
+                                StoredReview.opened(
+                                        id,
+                                        graph,
+                                        request.from(),
+                                        request.into(),
+                                        title,
+                                        description,
+                                        agent.orElse(principal.actor()),
+                                        now()))
+                        .resubmitted(principal.actor(), head, agent.isPresent());
+        if (known.isEmpty()) {
+            ReviewStore.create(tx, events, graph, review, request.undoes());
+        } else {
+            // The first text names a review that has none, unless it answers a reviewer.
+            boolean isFirstText =
+                    review.title().equals(untitled)
+                            && review.description().isEmpty()
+                            && Timeline.of(graph, review)
+                                    .events(tx)
+                                    .noneMatch(ReviewEvent::isByReviewer);
+            StoredReview next =
+                    isFirstText
+                            ? review.titled(title, description)
+                            : review.titled(
+                                    request.title()
+                                            .filter(text -> !text.isBlank())
+                                            .orElse(review.title()),
+                                    review.description());
+            ReviewStore.put(
+                    tx,
+                    events,
+                    graph,
+                    next,
+                    resubmission(principal, known.get(), next, request.message()));
+        }
+        if (agent.isEmpty()) {
+            new Inbox(graph.id(), review.author())
+                    .answer(
+                            tx,
+                            item ->
+                                    item.branch().equals(request.from())
+                                            && (item.review().equals(id) || !item.isRequest()));
+        }
+        audit.write(tx, principal, OPEN_REVIEW, graph, id, head);
         return id;
+    }
+
+    private ReviewEvent[] resubmission(
+            Principal principal, StoredReview old, StoredReview next, String message) {
+        var added = new ArrayList<ReviewEvent>();
+        if (next.isStanding() && !next.commit().equals(old.commit())) {
+            added.add(ReviewEvent.of(Kind.COMMITS_ADDED, next.author(), now()));
+        }
+        if (!next.title().equals(old.title())) {
+            added.add(event(Kind.RETITLED, principal).withText(old.title()));
+        }
+        if (!message.isBlank()
+                && !StoredReview.description(message, next.title()).equals(next.description())) {
+            added.add(event(Kind.COMMENT, principal).withText(message));
+        }
+        if (old.state() == State.RETURNED) {
+            added.add(event(Kind.RESUBMITTED, principal));
+        }
+        return added.toArray(ReviewEvent[]::new);
+    }
+
+    ReviewEvent event(Kind kind, Principal principal) {
+        return ReviewEvent.of(kind, principal.actor(), now());
+    }
+
+    <T> T read(Function<Reader, T> work) {
+        try (var now = core.store().snapshot()) {
+            return work.apply(now);
+        }
     }
 
     static void limit(String what, String text, int max) {
         if (text.length() > max) {
-            throw Call.invalid("The %s has at most %,d characters".formatted(what, max));
+            throw Call.invalid(
+                    "The %s must have at most %,d characters, got %,d"
+                            .formatted(what, max, text.length()));
         }
     }
 
@@ -205,7 +296,8 @@ public final class ReviewResource {
         // An effect is the work of a merge and of checks, which whoever lists has not asked for.
         List<Review> reviews =
                 found.reviews().stream()
-                        .map(review -> view(open, review, Optional.empty(), false))
+                        .map(review ->
+                                view(call.principal(), open, review, Optional.empty(), false))
                         .toList();
         return new Review.Reviews(open.entry().name(), reviews, found.next());
     }
@@ -220,21 +312,61 @@ public final class ReviewResource {
                                         .formatted(word)));
     }
 
-    private Review get(Principal principal, String graph, String id) {
+    Review get(Principal principal, String graph, String id) {
         Graph open = authorizer.graph(principal, Privilege.READ, READ, graph);
         StoredReview review = find(open, id);
-        return view(open, review, effect(principal, open, review), true);
+        return view(principal, open, review, effect(principal, open, review), true);
+    }
+
+    Review withoutEffect(Principal principal, Graph graph, String id) {
+        return view(principal, graph, find(graph, id), Optional.empty(), true);
+    }
+
+    /** The number of facts that a standing branch has changed since the commit of its review. */
+    private long newerFacts(Principal principal, Graph graph, StoredReview review) {
+        if (!read(now -> ReviewNotes.isBehind(now, graph.id(), review))) {
+            return 0;
+        }
+        try (GraphView proposed = graph.view(new ViewAddress.AtCommit(review.commit()));
+                GraphView head = graph.view(new ViewAddress.Head(review.from()))) {
+            return core.preview(
+                    principal,
+                    graph,
+                    () ->
+                            graph
+                                    .changedBySource(review.merge(Map.of()).part(Optional.empty()))
+                                    .stream()
+                                    .filter(key ->
+                                            key instanceof EntityKey.NodeKey
+                                                    && !review.part()
+                                                            .orElseThrow()
+                                                            .without()
+                                                            .contains(key)
+                                                    && !RowReverts.content(proposed, key)
+                                                            .equals(RowReverts.content(head, key)))
+                                    .filter(key ->
+                                            RowReverts.scope(interpreter, key, proposed, head)
+                                                    .isPresent())
+                                    .count());
+        }
     }
 
     private Review view(
-            Graph graph, StoredReview review, Optional<Review.Effect> effect, boolean isWhole) {
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            Optional<Review.Effect> effect,
+            boolean isWhole) {
         try (var now = core.store().snapshot()) {
             return ReviewViews.review(
                     now,
                     graph,
                     review,
                     effect,
-                    isWhole,
+                    Optional.of(principal.actor()).filter(_ -> isWhole),
+                    effect.filter(each -> each.violations().isEmpty())
+                            .map(_ -> newerFacts(principal, graph, review))
+                            .filter(count -> count > 0),
                     effect.filter(_ -> isWhole)
                             .flatMap(each ->
                                     approvals.view(
@@ -310,37 +442,8 @@ public final class ReviewResource {
                         id,
                         ReviewAudit.APPROVE,
                         seen.toString(),
-                        (tx, now) -> approval.apply(tx, now.review()));
+                        (tx, now) -> new Update(now.review(), approval.apply(tx, now.review())));
         return get(principal, graph, id);
-    }
-
-    /**
-     * Gives a review back to its author, with a message that says what to change.
-     *
-     * @throws HedgerowException FORBIDDEN if the caller cannot write to the target branch
-     */
-    private Review giveBack(Call call, ReturnReviewRequest request) {
-        String message = request.body().message();
-        if (message.isBlank()) {
-            throw Call.invalid("The message is empty: say what the author should change");
-        }
-        limit("message", message, MESSAGE_MAX);
-        return change(
-                call,
-                request.graph(),
-                request.review(),
-                RETURN_REVIEW,
-                message,
-                (tx, changed) -> {
-                    ReviewNotes.putUnread(
-                            tx, changed.graph(), changed.review(), StandingBranches.RETURNED);
-                    return changed.review()
-                            .in(
-                                    State.RETURNED,
-                                    Optional.of(
-                                            new Return(call.principal().actor(), now(), message)),
-                                    Optional.empty());
-                });
     }
 
     /** Closes a review without a merge. Its author can do that too. */
@@ -349,13 +452,21 @@ public final class ReviewResource {
         limit("reason", reason, MESSAGE_MAX);
         Optional<CommitTimestamp> seen =
                 request.body().flatMap(CloseReview::ifFrom).map(Parameters::commit);
-        var end = new End(call.principal().actor(), now(), Optional.empty(), reason.strip());
+        var end = new End(call.principal().actor(), now(), Optional.empty());
         authorizer.checkChanges(call.principal(), CLOSE_REVIEW);
         Graph graph =
                 authorizer.graph(call.principal(), Privilege.READ, CLOSE_REVIEW, request.graph());
-        if (rejections.tryReject(call, graph, find(graph, request.review()), seen, end)) {
-            return view(graph, find(graph, request.review()), Optional.empty(), true);
+        StoredReview review = find(graph, request.review());
+        if (rejections.tryReject(call, graph, review, seen, end, reason.strip())) {
+            withdrawEmptySuccessor(call.principal(), graph, review);
+            return withoutEffect(call.principal(), graph, review.id());
         }
+        ReviewEvent event =
+                event(
+                                review.author().equals(end.actor()) ? Kind.CLOSED : Kind.REJECTED,
+                                call.principal())
+                        .withText(reason)
+                        .byReviewer(MergeRules.mayDecide(call.principal(), graph, review));
         return change(
                 call,
                 request.graph(),
@@ -365,11 +476,14 @@ public final class ReviewResource {
                 (_, changed) -> {
                     MergeRules.requireCommit(
                             changed.review(), seen.orElse(changed.review().commit()));
-                    return changed.review().ended(State.CLOSED, end);
+                    return new Update(changed.review().ended(State.CLOSED, end), event);
                 });
     }
 
     record Changed(GraphId graph, StoredReview review) {}
+
+    /** The next state of a review, and the event that explains it. */
+    record Update(StoredReview review, ReviewEvent event) {}
 
     /**
      * Changes a review that has not ended.
@@ -383,7 +497,7 @@ public final class ReviewResource {
             String id,
             String action,
             String arguments,
-            BiFunction<Transaction, Changed, StoredReview> change) {
+            BiFunction<Transaction, Changed, Update> change) {
         Principal principal = call.principal();
         authorizer.checkChanges(principal, action);
         Graph open = authorizer.graph(principal, Privilege.READ, action, graph);
@@ -399,13 +513,14 @@ public final class ReviewResource {
                                 authorizer.branch(
                                         principal, Privilege.APPROVE, action, graph, review.into());
                     }
-                    store(tx, principal, open, change.apply(tx, new Changed(open.id(), review)));
+                    Update update = change.apply(tx, new Changed(open.id(), review));
+                    ReviewStore.put(tx, events, open, update.review(), update.event());
                     audit.changed(tx, principal, action, open, id);
                     return id;
                 };
         String act = "%s %s %s %s".formatted(action, open.id(), id, arguments);
         var _ = once.of(open.id()).execute(call, act, work);
-        return view(open, find(open, id), Optional.empty(), true);
+        return withoutEffect(principal, open, id);
     }
 
     private static boolean writesSource(
@@ -416,18 +531,61 @@ public final class ReviewResource {
     }
 
     /**
-     * A review that somebody else has returned or closed holds its branch back from automatic
-     * merges.
+     * Whether a standing branch has nothing to merge. Its review is then closed without a revert.
      */
-    private void store(Transaction tx, Principal principal, Graph graph, StoredReview review) {
-        if (review.state() == State.RETURNED
-                || (review.state() == State.CLOSED && !review.author().equals(principal.actor()))) {
-            ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
+    boolean withdrawIfEmpty(Principal principal, Graph graph, String branch) {
+        MergePreview preview =
+                core.preview(
+                        principal,
+                        graph,
+                        () ->
+                                graph.previewMerge(
+                                        MergeRequest.of(branch, Branch.MAIN, principal.actor()),
+                                        ReviewEffects.NONE));
+        return preview.inConflict() == 0
+                && GraphViews.counts(preview.counts()).isEmpty()
+                && core.store()
+                        .transact(tx -> {
+                            // A later write relies on this review.
+                            if (!graph.head(tx, branch).equals(preview.from())) {
+                                return false;
+                            }
+                            ReviewStore.open(tx, graph.id(), branch, Branch.MAIN)
+                                    .ifPresent(review -> {
+                                        ReviewStore.put(
+                                                tx,
+                                                events,
+                                                graph,
+                                                review.ended(
+                                                        State.CLOSED,
+                                                        new End(
+                                                                principal.actor(),
+                                                                now(),
+                                                                Optional.empty())),
+                                                event(Kind.CLOSED, principal)
+                                                        .withText(
+                                                                "The branch has nothing left to merge."));
+                                        audit.changed(
+                                                tx, principal, CLOSE_REVIEW, graph, review.id());
+                                    });
+                            return true;
+                        });
+    }
+
+    /**
+     * The later writes for which a decision has opened the next review can cancel each other out.
+     */
+    void withdrawEmptySuccessor(Principal principal, Graph graph, StoredReview ended) {
+        try {
+            var _ =
+                    ended.isStanding()
+                            && findOpen(graph, ended.from(), ended.into())
+                                    .filter(next -> !next.id().equals(ended.id()))
+                                    .isPresent()
+                            && withdrawIfEmpty(principal, graph, ended.from());
+        } catch (HedgerowException _) {
+            // The decision is committed, and an empty review does no harm.
         }
-        if (review.state() == State.RETURNED) {
-            ReviewNotes.putApprovals(tx, graph.id(), review.id(), List.of());
-        }
-        ReviewStore.put(tx, events, graph.id(), review);
     }
 
     /**
@@ -443,13 +601,13 @@ public final class ReviewResource {
                         ? StandingBranches.requireUnchanged(tx, graph, review)
                         : ReviewStore.find(tx, graph.id(), review.id()).orElseThrow().requireOpen();
         audit.merged(tx, principal, graph, review.id(), effect.failedChecks(), effect.from());
-        var end = new End(principal.actor(), now(), Optional.of(StoredReview.THIS_COMMIT), "");
+        var end = new End(principal.actor(), now(), Optional.of(StoredReview.THIS_COMMIT));
         ReviewStore.merged(tx, events, graph, now, end);
     }
 
     /** Ends a review whose target has all of it, unless it has ended otherwise. */
     void mergedWithoutCommit(Principal principal, Graph graph, String id) {
-        var end = new End(principal.actor(), now(), Optional.empty(), "");
+        var end = new End(principal.actor(), now(), Optional.empty());
         var _ =
                 core.store()
                         .transact(tx -> {

@@ -4,21 +4,20 @@ import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.event.EventType;
 import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HeapSize;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.MemoryReservation;
+import dev.hedgerow.reviews.ReviewEvent.Kind;
 import dev.hedgerow.reviews.StoredReview.Decision;
 import dev.hedgerow.reviews.StoredReview.End;
-import dev.hedgerow.reviews.StoredReview.Return;
 import dev.hedgerow.reviews.StoredReview.State;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -31,14 +30,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The rows of reviews and their decisions. The caller has checked the access to the graph. */
@@ -50,10 +48,7 @@ final class ReviewStore {
 
     private static final int SCANNED = 500;
     private static final int DIGEST_BYTES = 12;
-    private static final int PART = 17;
-
-    /** The positions of the free texts in the row of a review. */
-    static final List<Integer> TEXTS = List.of(2, 10, 13, 14);
+    private static final String COUNTER = "review-counter";
 
     private ReviewStore() {}
 
@@ -65,7 +60,11 @@ final class ReviewStore {
     }
 
     public static Optional<StoredReview> find(Reader reader, GraphId graph, String id) {
-        return reader.get(key(graph, id)).map(ReviewStore::decode);
+        return isId(id) ? reader.get(key(graph, id)).map(ReviewStore::decode) : Optional.empty();
+    }
+
+    private static boolean isId(String text) {
+        return text.matches("[1-9][0-9]{0,14}");
     }
 
     /** The review of two branches that has not ended. */
@@ -86,6 +85,11 @@ final class ReviewStore {
             Optional<State> state,
             Optional<String> before,
             int limit) {
+        if (before.filter(id -> !isId(id)).isPresent()) {
+            throw Call.invalid(
+                    "'after' must be the number of a review, got '%.40s'"
+                            .formatted(before.orElseThrow()));
+        }
         KeyRange all = changes(graph);
         KeyRange rest = before.map(id -> all.before(key(graph, id))).orElse(all);
         var found = new ArrayList<StoredReview>();
@@ -121,15 +125,63 @@ final class ReviewStore {
         var changed = new LinkedHashMap<String, CommitTimestamp>();
         for (Reader.Entry entry :
                 reader.scan(changes(graph), SCANNED, Reader.Direction.DESCENDING)) {
-            changed.put(entry.key().tuple().string(2), entry.stamp());
+            changed.put(id(entry), entry.stamp());
         }
         return changed;
     }
 
-    /** Writes a review. A new state, or a request for another commit, is an event. */
-    public static void put(Transaction tx, Events events, GraphId graph, StoredReview review) {
+    /** Writes a review, and appends the events that explain the change. */
+    static void put(
+            Transaction tx, Events events, Graph graph, StoredReview review, ReviewEvent... added) {
+        find(tx, graph.id(), review.id())
+                .flatMap(old -> Timeline.unrecordedCommits(tx, graph, old))
+                .ifPresent(event -> append(tx, events, graph.id(), review, event));
+        put(tx, events, graph.id(), review, added);
+    }
+
+    private static void put(
+            Transaction tx,
+            Events events,
+            GraphId graph,
+            StoredReview review,
+            ReviewEvent... added) {
         announce(tx, events, graph, review);
         write(tx, graph, review);
+        if (!review.state().isOpen()) {
+            new Inbox(graph, review.author())
+                    .answer(tx, item -> item.isRequest() && item.review().equals(review.id()));
+        }
+        for (ReviewEvent event : added) {
+            append(tx, events, graph, review, event);
+        }
+    }
+
+    private static void append(
+            Transaction tx, Events events, GraphId graph, StoredReview review, ReviewEvent added) {
+        ReviewEvent event = new Timeline(graph, review.id()).append(tx, added);
+        if (event.kind().isRefusal()) {
+            ReviewNotes.hold(tx, graph, review, event.actor());
+        }
+        if (event.isFeedback() && !event.actor().equals(review.author())) {
+            new Inbox(graph, review.author()).add(tx, review, event);
+        }
+        if (event.kind() == Kind.COMMENT || event.kind() == Kind.LEFT_OUT) {
+            events.emit(
+                    tx,
+                    graph,
+                    event.kind() == Kind.COMMENT
+                            ? EventType.REVIEW_COMMENTED
+                            : EventType.REVIEW_TRIMMED,
+                    Map.of(
+                            "review",
+                            review.id(),
+                            "from",
+                            review.from(),
+                            "into",
+                            review.into(),
+                            "event",
+                            Integer.toString(event.id())));
+        }
     }
 
     private static void announce(
@@ -155,84 +207,156 @@ final class ReviewStore {
 
     private static void write(Transaction tx, GraphId graph, StoredReview review) {
         Optional<End> end = review.end();
-        Optional<Return> back = review.returned();
-        Optional<CommitTimestamp> merge = end.flatMap(End::commit);
-        Tuple row =
-                Tuple.of(
-                        review.from(),
-                        review.into(),
-                        review.message(),
-                        review.author(),
-                        review.created().toEpochMilli(),
-                        stamped(review.commit()),
-                        review.state().name(),
-                        end.map(End::actor).orElse(null),
-                        end.map(each -> each.at().toEpochMilli()).orElse(null),
-                        merge.map(ReviewStore::stamped).orElse(null),
-                        review.title(),
-                        back.map(Return::actor).orElse(null),
-                        back.map(each -> each.at().toEpochMilli()).orElse(null),
-                        back.map(Return::message).orElse(null),
-                        end.map(End::reason).orElse(null),
-                        review.revised(),
-                        review.intoCommit(),
-                        review.part().map(ReviewStore::encode).orElse(null));
-        if (review.commit().equals(StoredReview.THIS_COMMIT)
-                || merge.equals(Optional.of(StoredReview.THIS_COMMIT))) {
-            tx.putVersionstamped(SERVICE, key(graph, review.id()).tuple(), row);
-        } else {
-            tx.put(key(graph, review.id()), row);
-        }
+        NamedFields row =
+                NamedFields.NONE
+                        .with("from", review.from())
+                        .with("into", review.into())
+                        .with("title", review.title())
+                        .with("description", review.description())
+                        .with("author", review.author())
+                        .with("submitter", review.submitter())
+                        .with("created", review.created())
+                        .with("commit", review.commit())
+                        .with("intoCommit", review.intoCommit())
+                        .with("revised", review.revised())
+                        .with("state", review.state())
+                        .with("endedBy", end.map(End::actor).orElse(null))
+                        .with("endedAt", end.map(End::at).orElse(null))
+                        .with("merge", end.flatMap(End::commit).orElse(null));
+        review.part()
+                .map(part -> row.withKeys("without", part.without()))
+                .orElse(row)
+                .put(tx, SERVICE, key(graph, review.id()));
         Key open = open(graph, review.from(), review.into());
         if (review.state().isOpen()) {
             tx.put(open, Tuple.of(review.id()));
-        } else {
+        } else if (tx.get(open)
+                .filter(entry -> entry.tuple().string(0).equals(review.id()))
+                .isPresent()) {
             tx.delete(open);
         }
     }
 
-    private static Object stamped(CommitTimestamp commit) {
-        return commit.equals(StoredReview.THIS_COMMIT) ? Tuple.COMMIT_STAMP : commit;
+    /** Takes the next number of a graph's reviews. */
+    static String nextId(Transaction tx, GraphId graph) {
+        long next = lastId(tx, graph) + 1;
+        tx.put(SERVICE.key(COUNTER, graph.value(), "last"), Tuple.of(next));
+        return Long.toString(next);
+    }
+
+    private static long lastId(Reader reader, GraphId graph) {
+        return reader.get(SERVICE.key(COUNTER, graph.value(), "last"))
+                .map(row -> row.tuple().number(0))
+                .orElse(0L);
+    }
+
+    /** A restore must not give a number that people have seen to another review. */
+    static void inheritIds(Transaction tx, GraphId replaced, GraphId restored) {
+        tx.put(
+                SERVICE.key(COUNTER, restored.value(), "last"),
+                Tuple.of(Math.max(lastId(tx, replaced), lastId(tx, restored))));
     }
 
     /**
-     * Opens a review, or updates the one that its branches have. Returns its id.
+     * Stores a new review.
      *
-     * @throws HedgerowException BRANCH_NOT_FOUND
+     * @param undoes the review whose merge it undoes
      */
-    public static String ask(Transaction tx, Events events, Graph graph, StoredReview request) {
-        for (String branch : List.of(request.from(), request.into())) {
-            // the read conflicts with a deletion, which closes the reviews of the branch
-            if (graph.findBranch(tx, branch).isEmpty()) {
-                throw HedgerowException.of(
-                        Failure.BRANCH_NOT_FOUND, "The graph has no branch '%s'".formatted(branch));
-            }
-        }
-        // The head is read here, because an older one could have rows that a reviewer has just
-        // reverted.
-        StoredReview asked =
-                request.into().equals(Branch.MAIN)
-                                && GraphSettings.standingFor(tx, graph.id(), request.from())
-                                        .isPresent()
-                        ? request.covering(MergeRequest.Part.upTo(graph.head(tx, request.from())))
-                        : request;
-        StoredReview review =
-                open(tx, graph.id(), asked.from(), asked.into())
-                        .map(known -> known.updatedBy(asked))
-                        .orElse(asked);
-        put(tx, events, graph.id(), review);
+    static void create(
+            Transaction tx,
+            Events events,
+            Graph graph,
+            StoredReview review,
+            Optional<String> undoes) {
+        Optional<String> parent =
+                graph.findBranch(tx.snapshot(), review.from())
+                        .flatMap(Branch::parent)
+                        .filter(name -> !name.equals(review.into()));
+        Optional<String> refused =
+                Stream.concat(Stream.of(review.from()), parent.stream())
+                        .flatMap(branch ->
+                                ReviewNotes.holdOf(tx, graph.id(), branch, review.into()).stream())
+                        .map(ReviewNotes.Hold::review)
+                        .findFirst();
+        put(
+                tx,
+                events,
+                graph.id(),
+                review,
+                ReviewEvent.of(Kind.OPENED, review.submitter(), review.created())
+                        .withSeen(new ReviewEvent.Version(review.commit(), review.intoCommit()))
+                        .relatedTo(undoes)
+                        .after(refused));
+    }
+
+    /** Stores a new review of a standing branch, in the name of its agent. Returns its id. */
+    static String createStanding(
+            Transaction tx,
+            Events events,
+            Graph graph,
+            String branch,
+            ReviewEvent.Version version,
+            Instant now) {
+        Optional<String> agent = GraphSettings.standingFor(tx, graph.id(), branch);
+        var review =
+                StoredReview.opened(
+                        nextId(tx, graph.id()),
+                        graph,
+                        branch,
+                        Branch.MAIN,
+                        StoredReview.defaultTitle(branch, agent),
+                        "",
+                        agent.orElseThrow(),
+                        now);
+        create(
+                tx,
+                events,
+                graph,
+                review.covering(MergeRequest.Part.upTo(version.from())).boundTo(version.into()),
+                Optional.empty());
         return review.id();
     }
 
     /** Records the merge of a review that has not ended. */
     static void merged(Transaction tx, Events events, Graph graph, StoredReview review, End end) {
-        put(tx, events, graph.id(), review.ended(State.MERGED, end));
-        // a merge that the branch's own agent may make ends no hold
-        if (graph.findBranch(tx, review.into())
-                .filter(into -> into.rules().isProtected())
-                .isPresent()) {
-            ReviewNotes.hold(tx, graph.id(), review.from(), Optional.empty());
+        ReviewEvent event = ReviewEvent.of(Kind.MERGED, end.actor(), end.at()).byReviewer(true);
+        put(
+                tx,
+                events,
+                graph,
+                review.ended(State.MERGED, end),
+                end.commit().map(event::withCommit).orElse(event));
+        ReviewNotes.release(
+                tx,
+                graph.id(),
+                review,
+                graph.findBranch(tx, review.into())
+                        .filter(into -> into.rules().isProtected())
+                        .isPresent());
+        Timeline.of(graph, review)
+                .find(tx, 1)
+                .flatMap(ReviewEvent::related)
+                .filter(_ -> end.commit().isPresent())
+                .flatMap(id -> find(tx, graph.id(), id))
+                .ifPresent(undone ->
+                        put(
+                                tx,
+                                events,
+                                graph,
+                                undone,
+                                ReviewEvent.of(Kind.UNDONE, end.actor(), end.at())
+                                        .relatedTo(Optional.of(review.id()))));
+        if (ReviewNotes.hasNewerProposal(tx, graph.id(), review)) {
+            var next =
+                    new ReviewEvent.Version(
+                            graph.head(review.from()),
+                            end.commit().orElseGet(() -> graph.head(review.into())));
+            var _ = createStanding(tx, events, graph, review.from(), next, end.at());
         }
+    }
+
+    static boolean hasOpen(Reader reader, GraphId graph, String from, String into) {
+        return reader.get(open(graph, from, into)).isPresent();
     }
 
     static boolean hasOpenFrom(Reader reader, GraphId graph, String branch) {
@@ -273,7 +397,15 @@ final class ReviewStore {
                 .forEach(id ->
                         find(tx, graph, id)
                                 .ifPresent(review ->
-                                        put(tx, events, graph, review.ended(State.CLOSED, end))));
+                                        put(
+                                                tx,
+                                                events,
+                                                graph,
+                                                review.ended(State.CLOSED, end),
+                                                ReviewEvent.of(Kind.CLOSED, end.actor(), end.at())
+                                                        .withText(
+                                                                "The branch %s was deleted."
+                                                                        .formatted(branch)))));
     }
 
     /** The decisions about conflicts, by the id of the conflict. */
@@ -336,7 +468,14 @@ final class ReviewStore {
 
     /** The keys of a graph's reviews, of its open ones, and of their decisions. */
     public static List<KeyRange> keys(GraphId graph) {
-        return Stream.of("review", "open-review", "review-decision")
+        return Stream.of(
+                        "review",
+                        "open-review",
+                        COUNTER,
+                        Timeline.EVENTS,
+                        Timeline.REFUSALS,
+                        Inbox.ROWS,
+                        "review-decision")
                 .map(kind -> KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())))
                 .toList();
     }
@@ -345,6 +484,10 @@ final class ReviewStore {
     public static List<Graphs.Attachment> attachments() {
         return List.of(
                 attachment("review", ReviewStore::decode),
+                attachment(COUNTER, row -> row.tuple().number(0)),
+                attachment(Timeline.EVENTS, row -> Timeline.decode(row).view("")),
+                attachment(Timeline.REFUSALS, row -> row.tuple().string(0) + row.tuple().number(1)),
+                attachment(Inbox.ROWS, Inbox::decode),
                 attachment("open-review", row -> row.tuple().string(0)),
                 attachment(
                         "review-decision",
@@ -361,7 +504,7 @@ final class ReviewStore {
     }
 
     private static Key key(GraphId graph, String id) {
-        return SERVICE.key("review", graph.value(), id);
+        return SERVICE.key("review", graph.value(), Long.parseLong(id));
     }
 
     private static Key open(GraphId graph, String from, String into) {
@@ -376,80 +519,46 @@ final class ReviewStore {
         return KeyRange.below(SERVICE, Tuple.of("review-decision", graph.value(), review));
     }
 
+    /** Erases the texts of reviews and their events. Returns the number of edited versions. */
+    static long redact(TextEraser eraser, GraphId graph, Predicate<String> isErased) {
+        return eraser.rewrite(
+                        changes(graph),
+                        row ->
+                                NamedFields.of(row)
+                                        .erased("title", isErased)
+                                        .erased("description", isErased)
+                                        .tuple())
+                + eraser.rewrite(
+                        KeyRange.prefix(SERVICE, Tuple.of(Timeline.EVENTS, graph.value())),
+                        row -> ReviewEvent.erased(row, isErased));
+    }
+
+    private static String id(Reader.Entry review) {
+        return Long.toString(review.key().tuple().number(2));
+    }
+
     private static StoredReview decode(Reader.Entry entry) {
-        Tuple row = entry.tuple();
-        Optional<End> end =
-                row.isNull(7)
-                        ? Optional.empty()
-                        : Optional.of(
-                                new End(
-                                        row.string(7),
-                                        Instant.ofEpochMilli(row.number(8)),
-                                        row.isNull(9)
-                                                ? Optional.empty()
-                                                : Optional.of(row.stamp(9)),
-                                        row.string(14)));
-        Optional<Return> back =
-                row.isNull(11)
-                        ? Optional.empty()
-                        : Optional.of(
-                                new Return(
-                                        row.string(11),
-                                        Instant.ofEpochMilli(row.number(12)),
-                                        row.string(13)));
+        var row = NamedFields.of(entry.tuple());
+        CommitTimestamp commit = row.get("commit", CommitTimestamp.class);
         return new StoredReview(
-                entry.key().tuple().string(2),
-                row.string(0),
-                row.string(1),
-                row.string(10),
-                row.string(2),
-                row.string(3),
-                Instant.ofEpochMilli(row.number(4)),
-                row.stamp(5),
-                // an older row lacks it, and the commit of the source is from before the opening
-                row.stamp(row.size() > 16 ? 16 : 5),
-                row.bool(15),
-                State.valueOf(row.string(6)),
-                back,
-                end,
-                row.size() <= PART || row.isNull(PART)
-                        ? Optional.empty()
-                        : Optional.of(
-                                new MergeRequest.Part(row.stamp(5), without(row.tuple(PART)))));
-    }
-
-    /** The rows that are left out: {@code (type, key)} of a node, and with both ends of an edge. */
-    private static Tuple encode(MergeRequest.Part part) {
-        return Tuple.ofAll(
-                part.without().stream()
-                        .map(key ->
-                                switch (key) {
-                                    case EntityKey.NodeKey node ->
-                                            Tuple.of(node.type(), Tuple.ofAll(node.key()));
-                                    case EntityKey.EdgeKey edge ->
-                                            Tuple.of(
-                                                    edge.type(),
-                                                    Tuple.ofAll(edge.key()),
-                                                    Tuple.ofAll(edge.from()),
-                                                    Tuple.ofAll(edge.to()));
-                                })
-                        .toList());
-    }
-
-    private static Set<EntityKey> without(Tuple rows) {
-        var keys = new LinkedHashSet<EntityKey>();
-        for (int i = 0; i < rows.size(); i++) {
-            Tuple row = rows.tuple(i);
-            keys.add(
-                    row.size() == 2
-                            ? new EntityKey.NodeKey(row.string(0), values(row, 1))
-                            : new EntityKey.EdgeKey(
-                                    row.string(0), values(row, 2), values(row, 3), values(row, 1)));
-        }
-        return keys;
-    }
-
-    private static List<Object> values(Tuple row, int place) {
-        return row.tuple(place).elements().stream().<Object>map(Objects::requireNonNull).toList();
+                id(entry),
+                row.string("from"),
+                row.string("into"),
+                row.string("title"),
+                row.string("description"),
+                row.string("author"),
+                row.time("created"),
+                commit,
+                row.get("intoCommit", CommitTimestamp.class),
+                row.get("revised", Boolean.class),
+                State.valueOf(row.string("state")),
+                row.string("submitter"),
+                row.find("endedBy", String.class)
+                        .map(actor ->
+                                new End(
+                                        actor,
+                                        row.time("endedAt"),
+                                        row.find("merge", CommitTimestamp.class))),
+                row.keys("without").map(keys -> new MergeRequest.Part(commit, keys)));
     }
 }

@@ -12,6 +12,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.kernel.MemoryReservation;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.StoredReview.End;
 import dev.hedgerow.schema.DescribedStep;
@@ -19,6 +20,7 @@ import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts reviews and their conflicts to records of the API. */
 final class ReviewViews {
@@ -28,48 +30,69 @@ final class ReviewViews {
 
     /**
      * @param effect empty if the review has ended, or there was no time
-     * @param isWhole whether it has what was left out
+     * @param reader the caller; empty in a list, which has no timelines
      */
     static Review review(
             Reader now,
             Graph graph,
             StoredReview review,
             Optional<Review.Effect> effect,
-            boolean isWhole,
+            Optional<String> reader,
+            Optional<Long> newerFacts,
             Optional<Review.Approvals> approvals) {
+        var timeline = Timeline.of(graph, review);
         return new Review(
                 review.id(),
                 graph.entry().name(),
                 review.from(),
                 review.into(),
                 review.title(),
-                review.message(),
+                review.description(),
                 review.author(),
                 ResponseFormats.time(review.created()),
                 review.commit().toString(),
                 ResponseFormats.word(review.state()),
-                review.returned()
-                        .map(back ->
-                                new Review.Return(
-                                        back.actor(),
-                                        ResponseFormats.time(back.at()),
-                                        back.message())),
                 effect,
                 review.end().map(End::actor),
                 review.end().map(end -> ResponseFormats.time(end.at())),
-                review.end().map(End::reason).filter(reason -> !reason.isEmpty()),
                 review.end().flatMap(End::commit).map(CommitTimestamp::toString),
-                isWhole
-                        ? Optional.of(ReviewNotes.leftOut(now, graph.id(), review.id()))
-                                .filter(all -> !all.isEmpty())
-                        : Optional.empty(),
+                reader.map(_ -> events(now, graph, review)),
+                reader.flatMap(_ -> timeline.find(now, 1))
+                        .flatMap(ReviewEvent::earlier)
+                        .flatMap(id -> refusal(now, new Timeline(graph.id(), id))),
+                reader.flatMap(actor -> timeline.lastReview(now, actor))
+                        .filter(event -> event.isByReviewer() && review.state().isOpen())
+                        .map(ReviewEvent::id),
+                newerFacts,
                 review.state().isOpen()
                         ? ReviewNotes.notAutomatic(now, graph.id(), review.id())
                         : Optional.empty(),
-                isWhole && review.state() == StoredReview.State.MERGED
+                reader.isPresent() && review.state() == StoredReview.State.MERGED
                         ? ReviewNotes.merged(now, graph.id(), review.id())
                         : approvals,
                 review.isStanding());
+    }
+
+    private static List<Review.Event> events(Reader now, Graph graph, StoredReview review) {
+        try (var memory = new MemoryReservation()) {
+            return Stream.concat(
+                            Timeline.of(graph, review).events(now),
+                            Timeline.unrecordedCommits(now, graph, review).stream())
+                    .map(event -> event.view(review.id()))
+                    .peek(event ->
+                            memory.accept(
+                                    HeapSize.of(List.of(event.text().orElse(""), event.changes()))))
+                    .toList();
+        }
+    }
+
+    /** The last refusal that gives a reason, or else the last one. */
+    private static Optional<Review.Event> refusal(Reader now, Timeline timeline) {
+        return timeline.events(now)
+                .filter(event -> event.kind().isRefusal())
+                .reduce((earlier, later) ->
+                        later.text().isEmpty() && earlier.text().isPresent() ? earlier : later)
+                .map(event -> event.view(timeline.review()));
     }
 
     /**

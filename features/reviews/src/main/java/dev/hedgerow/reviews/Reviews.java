@@ -44,6 +44,8 @@ public final class Reviews implements Feature {
                                 reviews.routes(
                                         automatic, new Rejections(core, events, interpreter)),
                                 changes.routes(),
+                                standing.routes(),
+                                new CommentResource(core, events, reviews, changes).routes(),
                                 new LeaveOuts(core, events, reviews, changes).routes(),
                                 new ReviewConflicts(core, reviews).routes(),
                                 new Undos(core, reviews).routes(),

@@ -22,6 +22,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Transaction;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +53,7 @@ record RowReverts(
     private static final int INTERPRETED_MAX = 1_000;
     private static final int LINE_MAX = 400;
     private static final int ATTEMPTS = 10;
+    private static final int SCOPES_MAX = 1_000;
 
     /** Chooses the rows to revert, from the heads of the target and of the review's branch. */
     @FunctionalInterface
@@ -155,7 +157,15 @@ record RowReverts(
                             StoredReview moved =
                                     StandingBranches.requireUnchanged(tx, graph, review)
                                             .movedTo(branch.commit());
-                            ReviewStore.put(tx, events, graph.id(), moved);
+                            ReviewStore.put(
+                                    tx,
+                                    events,
+                                    graph,
+                                    moved,
+                                    ReviewEvent.of(
+                                            ReviewEvent.Kind.COMMITS_ADDED,
+                                            review.author(),
+                                            core.environment().clock().instant()));
                             return moved;
                         });
         throw HedgerowException.of(
@@ -207,7 +217,7 @@ record RowReverts(
     }
 
     /** The first changes between two states: a line for each entry, and for each other row. */
-    static List<String> describe(
+    static List<ReviewEvent.Line> describe(
             Core core,
             ChangeInterpreter interpreter,
             Graph graph,
@@ -247,13 +257,62 @@ record RowReverts(
         return Stream.concat(
                         meaning.entries().stream()
                                 .filter(entry -> entry.rows().stream().anyMatch(wanted::contains))
-                                .map(ChangeInterpreter.Entry::line),
+                                .map(entry ->
+                                        new ReviewEvent.Line(
+                                                entry.line(),
+                                                ReviewEvent.scope(
+                                                        entry.rows().stream()
+                                                                .flatMap(key ->
+                                                                        scope(
+                                                                                interpreter,
+                                                                                key,
+                                                                                before,
+                                                                                after)
+                                                                                .stream())
+                                                                .findFirst()))),
                         rows.stream()
                                 .map(row ->
-                                        Excerpts.cut(
-                                                RowViews.change(row, captions).line(), LINE_MAX)))
+                                        new ReviewEvent.Line(
+                                                Excerpts.cut(
+                                                        RowViews.change(row, captions).line(),
+                                                        LINE_MAX),
+                                                ReviewEvent.EVERYWHERE)))
                 .limit(LINES_MAX)
                 .toList();
+    }
+
+    /** The scope of a fact, or of the fact at which a relationship starts. */
+    static Optional<String> scope(
+            ChangeInterpreter interpreter, EntityKey key, GraphView before, GraphView after) {
+        return ReviewIndex.between(key, before, after)
+                .filter(RowViews::isShown)
+                .map(ChangedRow::of)
+                .flatMap(row ->
+                        key instanceof EntityKey.EdgeKey
+                                ? scope(interpreter, row.nodes().getFirst(), before, after)
+                                : interpreter.scope(row));
+    }
+
+    /** The {@linkplain ReviewEvent#scopes scopes} of some rows. Too many count as all. */
+    static List<String> scopes(
+            ChangeInterpreter interpreter,
+            StoredReview review,
+            Collection<EntityKey> keys,
+            GraphView before,
+            GraphView after) {
+        List<String> scopes =
+                keys.stream()
+                        .filter(key ->
+                                review.part()
+                                        .filter(part -> !part.without().contains(key))
+                                        .isPresent())
+                        .map(key -> scope(interpreter, key, before, after))
+                        .filter(Optional::isPresent)
+                        .map(ReviewEvent::scope)
+                        .distinct()
+                        .limit(SCOPES_MAX + 1)
+                        .toList();
+        return scopes.size() > SCOPES_MAX ? List.of() : scopes;
     }
 
     /** The change of a row's identity has retired its id. */

@@ -1,25 +1,35 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.api.Memory.Notice;
 import dev.hedgerow.api.Memory.Proposal;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
-import dev.hedgerow.core.catalog.GraphViews;
+import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.ResponseFormats;
+import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ReviewEvent.Kind;
 import dev.hedgerow.reviews.StoredReview.State;
-import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The reviews of standing branches, on which agents keep their memories. Decision 0121 has the
@@ -42,24 +52,28 @@ import java.util.function.Function;
  * <ol>
  *   <li><b>Follow.</b> Before it reads, writes or proposes, {@code features/memory} merges {@code
  *       main} into the branch ({@code MainMerge}). The first write creates the branch.
- *   <li><b>Write,</b> as one commit.
- *   <li><b>{@link #propose}</b> opens the review, or moves it to the head. Unless its request says
- *       otherwise, a write proposes if no review waits, or if the write has replaced or forgotten a
- *       fact. A write that only adds leaves a waiting review at its commit. A rule of {@code main}
- *       can then merge it ({@link AutomaticMerges}).
+ *   <li><b>Write,</b> as one commit. Unless the caller opts out, its transaction opens a review if
+ *       there is none ({@link #proposing}).
+ *   <li><b>{@link #propose}</b> opens the review, or moves it to the head. A write proposes if it
+ *       has replaced or forgotten a fact. One that only adds leaves a waiting review at its commit,
+ *       and the reviewer can add the newer facts. A returned review waits for an answer. A rule of
+ *       {@code main} can then merge it ({@link AutomaticMerges}).
  *   <li><b>Decide.</b> A reviewer merges the review, returns it with a message, leaves rows out
  *       ({@code LeaveOuts}), or rejects it, which reverts its rows ({@code Rejections}). Rows that
  *       {@code main} lacks are left out by adding their keys to the part. If one of the rows is in
  *       {@code main}, the review moves to the compensating commit instead, with all that the agent
  *       has written before it.
- *   <li><b>{@link #takeNotices}</b> tells the agent of each return, leave-out and rejection. After
- *       one of these, no rule merges the branch until a reviewer has merged a review of it.
+ *   <li><b>{@link #notices}</b> repeats feedback in the scopes that it concerns, until the agent
+ *       responds. After a refusal, no rule merges the branch until a reviewer has merged a review
+ *       of it.
  * </ol>
  *
  * <h2>Invariants</h2>
  *
  * <ol>
  *   <li>A branch has at most one open review into {@code main}.
+ *   <li>A proposed write that is not merged has an open or returned review, unless its agent closes
+ *       that: the transaction of a merge or rejection opens the next one.
  *   <li>A merge, leave-out or rejection applies to the commit that its reviewer has read.
  *   <li>A decision is one transaction: its commit, the state of the review and the notice.
  *   <li>A refusal does not undo a later change of a proposed node. Later facts stay, but a
@@ -83,10 +97,8 @@ import java.util.function.Function;
  *   <li><b>{@code main} conflicts with the branch.</b> Entities of the same name are joined. With
  *       any other conflict step 1 commits nothing: the agent reads a preview of the merge with its
  *       own side, writes to its branch, and a reviewer decides the conflict.
- *   <li><b>A crash between steps 2 and 3.</b> The write is durable, and not in the review until the
- *       next proposal. Nothing proposes in the background.
- *   <li><b>The answer with a notice is lost.</b> Notices are delivered at most once. The review
- *       still has the decision.
+ *   <li><b>A crash between steps 2 and 3.</b> The write has its review. A rule judges it at the
+ *       next write.
  * </ul>
  *
  * <h2>Example</h2>
@@ -94,20 +106,18 @@ import java.util.function.Function;
  * <p>Ada remembers the facts A and B in commit C1, which opens a review up to C1. She remembers D
  * in C2, and the review stays. A reviewer leaves out B: commit C3 deletes B from her branch, and
  * the part becomes C1 without B. The merge brings only A to {@code main}. Ada's next recall follows
- * {@code main}, finds A and D, and has the notice about B. Her next proposal opens a new review
- * with D. Had she replaced A before the merge, the review would have moved to that commit, with D,
- * and a merge that names C1 would have failed.
+ * {@code main}, finds A and D, and has the notice about B. The merge has opened a new review with
+ * D. Had she replaced A before the merge, the review would have moved to that commit, with D, and a
+ * merge that names C1 would have failed.
  */
 public final class StandingBranches {
     /** Ends the actor of the commits with which a reviewer reverts rows. */
     public static final String AS_REVIEWER = " as reviewer";
 
-    // The kinds of notices, as they are stored and sent.
-    static final String LEFT_OUT = "left-out";
-    static final String REJECTED = "rejected";
-    static final String RETURNED = "returned";
+    private static final String UPDATE = "add newer facts to a review";
 
-    private static final int NOTICES_MAX = 5;
+    /** Of the reviews that one call offers to a rule. */
+    private static final int SUCCESSORS_MAX = 3;
 
     private final Core core;
     private final Events events;
@@ -123,11 +133,47 @@ public final class StandingBranches {
 
     /** The number of reviews that wait for a reviewer, up to a limit. */
     public int countOpen(Graph graph, int limit) {
-        return read(now ->
+        return reviews.read(now ->
                         ReviewStore.list(
                                 now, graph.id(), Optional.of(State.OPEN), Optional.empty(), limit))
                 .reviews()
                 .size();
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(ReviewEndpoints.UPDATE_REVIEW, this::update)
+                        .needs(Privilege.APPROVE, UPDATE)
+                        .auditedByItself());
+    }
+
+    private Review update(Call call, ReviewEndpoints.OfReview request) {
+        Graph graph =
+                core.authorizer()
+                        .graph(call.principal(), Privilege.APPROVE, UPDATE, request.graph());
+        var _ =
+                reviews.change(
+                        call,
+                        request.graph(),
+                        request.review(),
+                        UPDATE,
+                        "",
+                        (tx, now) -> {
+                            StoredReview review = now.review();
+                            if (!ReviewNotes.hasNewerProposal(tx, graph.id(), review)) {
+                                throw HedgerowException.of(
+                                        Failure.WRONG_STATE,
+                                        "Cannot update review %s: it already has all that %s has proposed"
+                                                .formatted(review.id(), review.from()));
+                            }
+                            return new ReviewResource.Update(
+                                    review.movedTo(graph.head(review.from())),
+                                    ReviewEvent.of(
+                                            Kind.COMMITS_ADDED,
+                                            review.author(),
+                                            core.environment().clock().instant()));
+                        });
+        return reviews.get(call.principal(), request.graph(), request.review());
     }
 
     /** Whether a review of the branch waits for a reviewer. */
@@ -138,49 +184,172 @@ public final class StandingBranches {
     }
 
     /**
+     * Runs a write to a standing branch. If that has no review, the commit opens one atomically.
+     */
+    public <T> T proposing(Principal principal, Graph graph, String branch, Supplier<T> write) {
+        return new CommitCondition(
+                        graph.id(),
+                        tx -> {
+                            ReviewNotes.putProposed(
+                                    tx, graph.id(), branch, StoredReview.THIS_COMMIT);
+                            if (!ReviewStore.hasOpen(tx, graph.id(), branch, Branch.MAIN)) {
+                                var version =
+                                        new ReviewEvent.Version(
+                                                StoredReview.THIS_COMMIT, graph.head(Branch.MAIN));
+                                String id =
+                                        ReviewStore.createStanding(
+                                                tx,
+                                                events,
+                                                graph,
+                                                branch,
+                                                version,
+                                                core.environment().clock().instant());
+                                new ReviewAudit(core)
+                                        .changed(
+                                                tx,
+                                                principal,
+                                                ReviewResource.OPEN_REVIEW,
+                                                graph,
+                                                id);
+                            }
+                        })
+                .during(write);
+    }
+
+    /**
+     * Offers the open review to a rule that has not judged it, and then the reviews that its merge
+     * opens.
+     */
+    public void offerToRule(Principal principal, Graph graph, String branch) {
+        Stream.generate(() ->
+                        reviews.findOpen(graph, branch, Branch.MAIN)
+                                .filter(review -> automatic.isDue(graph, review)))
+                .limit(SUCCESSORS_MAX)
+                .takeWhile(Optional::isPresent)
+                .forEachOrdered(
+                        review -> automatic.attempt(principal, graph, review.orElseThrow().id()));
+    }
+
+    /**
      * Opens the review of the branch, or moves it to the head if the branch has anything new. A
-     * review that would change nothing any more is withdrawn.
-     *
-     * @param message if empty, the review keeps its message
+     * review that would change nothing any more is withdrawn. A returned one is resubmitted only by
+     * an answer: a change of its facts, or a message from a scope that has the request for changes.
      */
     public Proposal propose(
-            Principal principal, Graph graph, String branch, Optional<String> message) {
-        Optional<StoredReview> open = reviews.findOpen(graph, branch, Branch.MAIN);
-        MergePreview ofHead =
-                preview(
-                        core,
-                        principal,
-                        graph,
-                        MergeRequest.of(branch, Branch.MAIN, principal.actor()));
-        if (changesNothing(ofHead)) {
-            open.ifPresent(review -> withdraw(principal, graph, review));
+            Principal principal,
+            Graph graph,
+            String branch,
+            Optional<String> message,
+            Optional<String> scope) {
+        if (reviews.withdrawIfEmpty(principal, graph, branch)) {
             return new Proposal(Optional.empty(), Optional.empty(), List.of());
         }
+        Optional<StoredReview> open = reviews.findOpen(graph, branch, Branch.MAIN);
+        var inbox = new Inbox(graph.id(), principal.actor());
+        List<Inbox.Item> requests =
+                reviews.read(inbox::items).stream()
+                        .filter(item -> item.isRequest() && item.branch().equals(branch))
+                        .toList();
+        boolean isReturned = open.filter(review -> review.state() == State.RETURNED).isPresent();
+        List<String> revised =
+                open.filter(_ -> isReturned || !requests.isEmpty())
+                        .map(review -> revisedScopes(principal, graph, review))
+                        .orElse(List.of());
+        boolean answers =
+                !revised.isEmpty()
+                        || (message.isPresent()
+                                && (requests.isEmpty()
+                                        || requests.stream()
+                                                .anyMatch(
+                                                        item -> item.concerns(visibleIn(scope)))));
         String id;
-        if (message.isEmpty()
+        if (isReturned
+                && !answers
+                && core.store()
+                        .transact(tx ->
+                                defer(tx, principal, graph, open.orElseThrow().id(), message))) {
+            id = open.orElseThrow().id();
+        } else if (!isReturned
+                && message.isEmpty()
                 && open.filter(review -> coversHead(core, principal, graph, review)).isPresent()) {
-            id = open.get().id();
+            id = open.orElseThrow().id();
         } else {
-            String text =
-                    message.or(() -> open.map(StoredReview::message))
-                            .orElse("What %s has learnt".formatted(principal.actor()));
             id =
                     reviews.ask(
                             principal,
                             graph.id().value(),
                             new ReviewResource.OpenRequest(
-                                    branch, Branch.MAIN, Optional.empty(), text),
+                                    branch, Branch.MAIN, Optional.empty(), message.orElse("")),
                             Optional.empty());
+            answer(
+                    inbox,
+                    revised.isEmpty() ? List.of() : requests,
+                    each -> each.equals(ReviewEvent.EVERYWHERE) || revised.contains(each));
             automatic.attempt(principal, graph, id);
         }
+        offerToRule(principal, graph, branch);
         return new Proposal(
                 Optional.of(id),
                 Optional.of(ResponseFormats.word(reviews.find(graph, id).state())),
                 List.of());
     }
 
-    private static boolean changesNothing(MergePreview merge) {
-        return merge.inConflict() == 0 && GraphViews.counts(merge.counts()).isEmpty();
+    /** Lets the head wait behind a returned review. Returns false if that has ended. */
+    private boolean defer(
+            Transaction tx, Principal principal, Graph graph, String id, Optional<String> message) {
+        StoredReview review = ReviewStore.find(tx, graph.id(), id).orElseThrow();
+        if (review.state().isOpen()) {
+            ReviewNotes.putProposed(tx, graph.id(), review.from(), graph.head(tx, review.from()));
+            message.ifPresent(text ->
+                    ReviewStore.put(
+                            tx,
+                            events,
+                            graph,
+                            review,
+                            reviews.event(Kind.COMMENT, principal).withText(text)));
+        }
+        return review.state().isOpen();
+    }
+
+    /**
+     * The scopes of the facts and links of a review that the agent has changed since the last
+     * feedback.
+     */
+    private List<String> revisedScopes(Principal principal, Graph graph, StoredReview review) {
+        CommitTimestamp since =
+                reviews.read(now -> Timeline.of(graph, review).last(now, ReviewEvent::isFeedback))
+                        .map(ReviewEvent::stamp)
+                        .orElse(review.commit());
+        try (GraphView then = graph.view(new ViewAddress.AtTimestamp(review.from(), since));
+                GraphView head = graph.view(new ViewAddress.Head(review.from()))) {
+            return core.preview(
+                    principal,
+                    graph,
+                    () ->
+                            graph.changedBySource(review.merge(Map.of())).stream()
+                                    .filter(key ->
+                                            !review.part().orElseThrow().without().contains(key)
+                                                    && !RowReverts.content(then, key)
+                                                            .equals(RowReverts.content(head, key)))
+                                    .map(key ->
+                                            RowReverts.scope(reviews.interpreter(), key, then, head)
+                                                    .or(() ->
+                                                            Optional.of("")
+                                                                    .filter(_ ->
+                                                                            key
+                                                                                    instanceof
+                                                                                    EntityKey
+                                                                                            .EdgeKey)))
+                                    .filter(Optional::isPresent)
+                                    .map(ReviewEvent::scope)
+                                    .distinct()
+                                    .toList());
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.HISTORY_GONE) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     private static MergePreview preview(
@@ -208,65 +377,64 @@ public final class StandingBranches {
         }
     }
 
-    /** Closes a review without a revert, unless someone has changed it since it was read. */
-    private void withdraw(Principal principal, Graph graph, StoredReview review) {
-        var end =
-                new StoredReview.End(
-                        principal.actor(),
-                        core.environment().clock().instant(),
-                        Optional.empty(),
-                        "The branch has nothing left to merge.");
-        var _ =
-                core.store()
-                        .transact(tx -> {
-                            if (ReviewStore.find(tx, graph.id(), review.id())
-                                    .equals(Optional.of(review))) {
-                                ReviewStore.put(
-                                        tx, events, graph.id(), review.ended(State.CLOSED, end));
-                                new ReviewAudit(core)
-                                        .changed(
-                                                tx,
-                                                principal,
-                                                ReviewResource.CLOSE_REVIEW,
-                                                graph,
-                                                review.id());
-                            }
-                            return end;
-                        });
+    private static Predicate<String> visibleIn(Optional<String> scope) {
+        return List.of(ReviewEvent.EVERYWHERE, ReviewEvent.scope(scope))::contains;
+    }
+
+    /** The unanswered feedback that concerns a scope. */
+    public List<Review.Event> notices(
+            Principal agent, Graph graph, String branch, Optional<String> scope) {
+        var inbox = new Inbox(graph.id(), agent.actor());
+        return reviews.read(now ->
+                inbox.view(
+                        now,
+                        inbox.shown(
+                                now,
+                                item ->
+                                        item.branch().equals(branch)
+                                                && item.concerns(visibleIn(scope))),
+                        visibleIn(scope)));
     }
 
     /**
-     * Returns the oldest decisions that the agent of the branch has not been told, and forgets
-     * them.
+     * Marks notices as answered in a scope.
+     *
+     * @param withRequests false if the agent has only gone on writing, which acknowledges decisions
+     *     but answers no request
      */
-    public List<Notice> takeNotices(Graph graph, String branch) {
-        Function<Reader, List<Reader.Entry>> unread =
-                reader ->
-                        reader.scan(
-                                ReviewNotes.unread(graph.id(), branch),
-                                NOTICES_MAX,
-                                Reader.Direction.ASCENDING);
-        if (read(unread).isEmpty()) {
-            return List.of();
-        }
-        try {
-            return core.store()
-                    .transact(tx -> {
-                        List<Reader.Entry> rows = unread.apply(tx);
-                        rows.forEach(row -> tx.delete(row.key()));
-                        return rows.stream()
-                                .map(row -> ReviewNotes.notice(tx, graph.id(), row))
-                                .toList();
-                    });
-        } catch (HedgerowException _) {
-            // The caller's own work is done, and a later answer has the notices.
-            return List.of();
+    public void acknowledge(
+            Principal agent,
+            Graph graph,
+            Optional<String> scope,
+            List<Review.Event> notices,
+            boolean withRequests) {
+        var inbox = new Inbox(graph.id(), agent.actor());
+        if (!notices.isEmpty()) {
+            answer(
+                    inbox,
+                    reviews.read(inbox::items).stream()
+                            .filter(item ->
+                                    (withRequests || !item.isRequest())
+                                            && notices.stream()
+                                                    .anyMatch(each ->
+                                                            each.review().equals(item.review())
+                                                                    && each.id() == item.event()))
+                            .toList(),
+                    visibleIn(scope));
         }
     }
 
-    private <T> T read(Function<Reader, T> reading) {
-        try (var now = core.store().snapshot()) {
-            return reading.apply(now);
+    private void answer(Inbox inbox, List<Inbox.Item> items, Predicate<String> inScope) {
+        try {
+            var _ =
+                    items.isEmpty()
+                            || core.store()
+                                    .transact(tx -> {
+                                        inbox.answer(tx, items::contains, inScope);
+                                        return true;
+                                    });
+        } catch (HedgerowException _) {
+            // The caller's own work is done. It gets the feedback once more.
         }
     }
 

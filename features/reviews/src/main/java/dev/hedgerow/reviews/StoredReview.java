@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
@@ -9,12 +10,14 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A request to merge a branch.
  *
- * @param id {@code rv_…}; sorts by age
- * @param author who asked
+ * @param id its number within the graph, from 1
+ * @param author who opened it
+ * @param submitter who asked for the merge last, and so counts as an author too
  * @param commit the newest commit of {@code from} when the author asked
  * @param intoCommit the newest commit of {@code into} at the first opening, or the last leave-out
  * @param revised whether the author has asked again with another commit
@@ -25,14 +28,14 @@ record StoredReview(
         String from,
         String into,
         String title,
-        String message,
+        String description,
         String author,
         Instant created,
         CommitTimestamp commit,
         CommitTimestamp intoCommit,
         boolean revised,
         State state,
-        Optional<Return> returned,
+        String submitter,
         Optional<End> end,
         Optional<MergeRequest.Part> part) {
     static final int TITLE_MAX = 200;
@@ -41,7 +44,7 @@ record StoredReview(
      * In place of {@code commit} or of the merge: the commit of the transaction which stores the
      * review.
      */
-    static final CommitTimestamp THIS_COMMIT = CommitTimestamp.MAX;
+    static final CommitTimestamp THIS_COMMIT = NamedFields.THIS_COMMIT;
 
     /** The state of a review. */
     enum State {
@@ -58,17 +61,13 @@ record StoredReview(
         }
     }
 
-    /** The last time that a reviewer gave the review back to its author. */
-    record Return(String actor, Instant at, String message) {}
-
     /**
      * The end of a review.
      *
      * @param actor who merged or closed it
      * @param commit of the merge; empty if it was closed or there was nothing to merge
-     * @param reason why it was closed; empty for a merge
      */
-    record End(String actor, Instant at, Optional<CommitTimestamp> commit, String reason) {}
+    record End(String actor, Instant at, Optional<CommitTimestamp> commit) {}
 
     /**
      * A decision about a conflict.
@@ -92,7 +91,7 @@ record StoredReview(
             String from,
             String into,
             String title,
-            String message,
+            String description,
             String author,
             Instant now) {
         return new StoredReview(
@@ -100,54 +99,91 @@ record StoredReview(
                 from,
                 into,
                 title,
-                message,
+                description,
                 author,
                 now,
                 graph.head(from),
                 graph.head(into),
                 false,
                 State.OPEN,
-                Optional.empty(),
+                author,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** The title of a review that was opened without any text. */
+    static String defaultTitle(String from, Optional<String> agent) {
+        return agent.map("What %s has learnt"::formatted).orElseGet(() -> title("", from));
+    }
+
+    /** A message without the first line that has become the title. */
+    static String description(String message, String title) {
+        String text = message.strip();
+        return text.lines().findFirst().equals(Optional.of(title))
+                ? text.substring(title.length()).strip()
+                : text;
     }
 
     /**
      * This review after another request for the same branches, which does not renew what a merge is
      * bound to.
      */
-    StoredReview updatedBy(StoredReview asked) {
-        return new StoredReview(
-                id,
-                from,
-                into,
-                asked.title,
-                asked.message,
-                asked.author,
-                asked.created,
-                asked.commit,
-                intoCommit,
-                revised || !commit.equals(asked.commit),
-                State.OPEN,
-                returned,
-                Optional.empty(),
-                asked.part);
-    }
-
-    StoredReview in(State next, Optional<Return> back, Optional<End> ended) {
+    StoredReview resubmitted(String actor, CommitTimestamp head, boolean isStanding) {
         return new StoredReview(
                 id,
                 from,
                 into,
                 title,
-                message,
+                description,
+                author,
+                created,
+                head,
+                intoCommit,
+                revised || !commit.equals(head),
+                State.OPEN,
+                actor,
+                end,
+                Optional.of(MergeRequest.Part.upTo(head)).filter(_ -> isStanding));
+    }
+
+    StoredReview titled(String newTitle, String newDescription) {
+        return new StoredReview(
+                id,
+                from,
+                into,
+                newTitle,
+                newDescription,
+                author,
+                created,
+                commit,
+                intoCommit,
+                revised,
+                state,
+                submitter,
+                end,
+                part);
+    }
+
+    /** Whether an actor has asked for this merge, or is the user whose token or agent has. */
+    boolean isBy(String actor) {
+        return Stream.of(author, submitter)
+                .anyMatch(each -> each.equals(actor) || Principal.person(each).equals(actor));
+    }
+
+    StoredReview in(State next, Optional<End> ended) {
+        return new StoredReview(
+                id,
+                from,
+                into,
+                title,
+                description,
                 author,
                 created,
                 commit,
                 intoCommit,
                 revised,
                 next,
-                back,
+                submitter,
                 ended,
                 next.isOpen() ? part : part.map(_ -> MergeRequest.Part.upTo(commit)));
     }
@@ -159,8 +195,20 @@ record StoredReview(
     /** Binds the merges that name no digest to the effect on another commit of the target. */
     StoredReview boundTo(CommitTimestamp target) {
         return new StoredReview(
-                id, from, into, title, message, author, created, commit, target, revised, state,
-                returned, end, part);
+                id,
+                from,
+                into,
+                title,
+                description,
+                author,
+                created,
+                commit,
+                target,
+                revised,
+                state,
+                submitter,
+                end,
+                part);
     }
 
     /** The review of a standing branch up to this commit, without these rows. */
@@ -170,14 +218,14 @@ record StoredReview(
                 from,
                 into,
                 title,
-                message,
+                description,
                 author,
                 created,
                 covered.upTo(),
                 intoCommit,
                 revised,
                 state,
-                returned,
+                submitter,
                 end,
                 Optional.of(covered));
     }
@@ -189,21 +237,21 @@ record StoredReview(
                 from,
                 into,
                 title,
-                message,
+                description,
                 author,
                 created,
                 later,
                 intoCommit,
                 true,
                 state,
-                returned,
+                submitter,
                 end,
                 Optional.of(MergeRequest.Part.upTo(later)));
     }
 
     /** The review after its merge or closure. */
     public StoredReview ended(State last, End how) {
-        return in(last, returned, Optional.of(how));
+        return in(last, Optional.of(how));
     }
 
     /** Returns the merge that this review asks for, with its decisions. */

@@ -20,6 +20,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -58,12 +59,22 @@ record TokenVersions(
             return ReviewStore.list(now, graph.id(), Optional.empty(), before, PAGE)
                     .reviews()
                     .stream()
-                    .map(TokenVersions::shown)
+                    .map(review -> shown(now, review))
                     .toList();
         }
     }
 
-    private static Dbms.Review shown(StoredReview review) {
+    private Dbms.Review shown(Reader now, StoredReview review) {
+        Optional<ReviewEvent> decision =
+                Timeline.of(graph, review)
+                        .last(
+                                now,
+                                event ->
+                                        switch (event.kind()) {
+                                            case CHANGES_REQUESTED, REJECTED, CLOSED, MERGED ->
+                                                    true;
+                                            default -> false;
+                                        });
         Optional<StoredReview.End> end = review.end();
         return new Dbms.Review(
                 review.id(),
@@ -73,11 +84,10 @@ record TokenVersions(
                 review.title(),
                 review.author(),
                 end.flatMap(StoredReview.End::commit).map(CommitTimestamp::toString),
-                end.map(StoredReview.End::actor)
-                        .or(() -> review.returned().map(StoredReview.Return::actor)),
-                end.isPresent()
-                        ? end.map(StoredReview.End::reason).filter(reason -> !reason.isEmpty())
-                        : review.returned().map(StoredReview.Return::message));
+                decision.map(ReviewEvent::actor),
+                decision.filter(event ->
+                                event.isByReviewer() || event.kind() == ReviewEvent.Kind.CLOSED)
+                        .flatMap(ReviewEvent::text));
     }
 
     private String id() {

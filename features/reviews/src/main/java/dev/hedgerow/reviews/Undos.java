@@ -92,7 +92,8 @@ record Undos(Core core, ReviewResource reviews) {
                 "Restores the rows that the merge %s of %s changed. The schema %s."
                         .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
         var undo =
-                new ReviewResource.OpenRequest(branch, review.into(), Optional.of(title), message);
+                new ReviewResource.OpenRequest(
+                        branch, review.into(), Optional.of(title), message, Optional.of(id));
         return reviews.open(principal, graph, undo, call.key());
     }
 

@@ -161,7 +161,7 @@ final class ArchiveTest {
             robin.remember(oslo);
             robin.kill();
             assertThat(memory.run("hedgerow review list memory --open memory"))
-                    .doesNotContain("rv_");
+                    .doesNotContain("agent/");
             try (var again = memory.converse("robin")) {
                 assertThat(again.recall()).containsExactlyInAnyOrder(tea, oslo);
                 assertThat(memory.showOnlyReview()).contains(oslo).doesNotContain(tea, card);

@@ -54,9 +54,10 @@ record InstalledMemory(Path home, Path directory) {
 
     String showOnlyReview() {
         String list = run("hedgerow review list memory --open memory");
-        assertThat(list).containsOnlyOnce("rv_");
+        assertThat(list).containsOnlyOnce("agent/");
         return run(
-                "hedgerow review show memory %s --open memory".formatted(found("(rv_\\w+)", list)));
+                "hedgerow review show memory %s --open memory"
+                        .formatted(found("(?m)^ *(\\d+) ", list)));
     }
 
     /** Starts a process for an agent, and waits until it answers. */

@@ -169,10 +169,10 @@ class McpTest {
                 .isEqualTo("%s/g/%s/reviews/%s".formatted(node.url(), name, review.id()));
 
         assertThat(review.author()).isEqualTo("robin");
-        assertThat(review.message()).isEqualTo("ann has moved");
+        assertThat(review.title()).isEqualTo("ann has moved");
         graph.returnReview(review.id(), "when?");
         JsonNode reviews = content(call(agent, "reviews", "state", "returned"));
-        assertThat(reviews.at("/reviews/0/returned/message").asString()).isEqualTo("when?");
+        assertThat(reviews.at("/feedback/0").asString()).endsWith("requested changes: \"when?\"");
         assertThat(reviews.path("next_step").asString()).contains("call merge again");
         var merging =
                 new Review.MergeReview(

@@ -36,7 +36,9 @@ import java.util.stream.Stream;
  *   <li>main changes only by what an agent has proposed and a review has shown or a rule allows, so
  *       a fact that nobody has agreed to replace or forget keeps its text;
  *   <li>a former text was in main, and is in the entry that replaces it;
- *   <li>an agent is told each decision once.
+ *   <li>an agent is told each decision until it responds;
+ *   <li>whatever a write has proposed has an open or returned review, also after a decision or a
+ *       crash.
  * </ul>
  */
 final class MemoryModel {
@@ -83,6 +85,7 @@ final class MemoryModel {
         final boolean proposesItself;
         final Map<String, Version> own = new LinkedHashMap<>();
         final List<String> unread = new ArrayList<>();
+        final List<String> requests = new ArrayList<>();
         Map<String, Version> proposed = Map.of();
 
         /**
@@ -93,7 +96,7 @@ final class MemoryModel {
 
         Optional<Review> review = Optional.empty();
         boolean isHeld;
-        boolean mayMissNotices;
+
         boolean hasWritten;
 
         Learner(HedgerowClient client, String name, String scope, boolean proposesItself) {
@@ -118,20 +121,16 @@ final class MemoryModel {
                     .toList();
         }
 
-        /** Each decision is in exactly one answer, the next one. */
-        void told(List<Memory.Notice> notices) {
-            if (!mayMissNotices) {
-                assertThat(notices).hasSize(Math.min(5, unread.size()));
-            }
-            for (Memory.Notice notice : notices) {
-                // A notice has the newest message of its review.
-                String reason = notice.kind().equals("returned") ? "returned" : notice.reason();
-                assertThat(unread.indexOf(reason)).isBetween(0, mayMissNotices ? unread.size() : 0);
-                unread.remove(reason);
-            }
-            if (!isKilling && notices.size() < 5) {
-                unread.clear();
-                mayMissNotices = false;
+        /** Each decision is in every answer, until the agent responds. */
+        void told(List<Review.Event> notices) {
+            List<String> reasons = notices.stream().map(each -> each.text().orElseThrow()).toList();
+            assertThat(Stream.concat(unread.stream(), requests.stream())).containsAll(reasons);
+            // A response that a kill has swallowed can have acknowledged them.
+            assertThat(isKilling || reasons.containsAll(unread))
+                    .as("%s in %s", unread, reasons)
+                    .isTrue();
+            if (!isKilling && review.filter(each -> each.state().equals("returned")).isPresent()) {
+                assertThat(reasons).contains(requests.getLast());
             }
         }
 
@@ -165,7 +164,7 @@ final class MemoryModel {
 
     void step(boolean kills) {
         isKilling = kills;
-        learners.forEach(each -> each.mayMissNotices |= kills);
+
         try {
             step(pick(learners));
             assertThat(
@@ -290,6 +289,7 @@ final class MemoryModel {
                 List.of(written.ids(), text, about, replaces, extra < 2 ? two : "", extra));
         learner.told(written.notices());
         learner.hasWritten = true;
+        learner.unread.clear();
         return written;
     }
 
@@ -311,7 +311,13 @@ final class MemoryModel {
                             .formatted(Long.parseLong(id, 36));
             idsByKey.put(person.rows(learner.branch, cypher).getFirst().getFirst(), id);
         }
+        Optional<Review> returned =
+                learner.review.filter(each -> each.state().equals("returned") && known.isEmpty());
         written(learner);
+        returned.ifPresent(each ->
+                assertThat(person.show(each.id()).state())
+                        .as("after a new fact")
+                        .isIn("returned", "closed"));
     }
 
     /** It prefers what others are replacing, sometimes with their text. */
@@ -394,6 +400,7 @@ final class MemoryModel {
                                 new MemoryEndpoints.ForgetRequest(GRAPH, body))
                         .notices());
         learner.hasWritten = true;
+        learner.unread.clear();
         gone.forEach(id -> learner.own.put(id, Version.of(Optional.empty())));
         // The deletions for a fact that is forgotten stand alone.
         learner.own.replaceAll((_, version) -> new Version(version.fact(), false, version.base()));
@@ -455,11 +462,18 @@ final class MemoryModel {
         Memory.Proposal proposal =
                 learner.client.call(
                         MemoryEndpoints.PROPOSE,
-                        new MemoryEndpoints.ProposeRequest(GRAPH, new Memory.Propose(message)));
+                        new MemoryEndpoints.ProposeRequest(
+                                GRAPH, new Memory.Propose(message, learner.scope)));
         if (message.isPresent()) {
             learner.told(proposal.notices());
+            learner.unread.clear();
+            learner.requests.clear();
         }
         observe(learner);
+        if (proposal.state().equals(Optional.of("returned"))) {
+            assertThat(message).isEmpty();
+            return;
+        }
         assertThat(changes(learner.own))
                 .isEqualTo(
                         learner.review.filter(MemoryModel::isOpen).isPresent()
@@ -478,9 +492,17 @@ final class MemoryModel {
      * Finds out whether the review was opened, has moved to the head, or was merged by the rule.
      */
     private void observe(Learner learner) {
+        Optional<Review> newest = person.newest(learner.branch);
+        // A rule can merge a waiting review, and then the one that this merge opens.
+        learner.review
+                .filter(old -> isOpen(old) && !newest.map(Review::id).equals(Optional.of(old.id())))
+                .ifPresent(old -> observe(learner, person.show(old.id())));
+        newest.ifPresent(review -> observe(learner, review));
+    }
+
+    private void observe(Learner learner, Review review) {
         Optional<Review> before = learner.review;
-        learner.review =
-                person.newest(learner.branch).or(() -> before.map(old -> person.show(old.id())));
+        learner.review = Optional.of(review);
         learner.review.ifPresent(now -> {
             boolean wasOpen =
                     before.filter(old -> old.id().equals(now.id()) && !isOpen(old)).isEmpty();
@@ -536,7 +558,8 @@ final class MemoryModel {
                 undone(learner, ids, reason);
             } else if (action == 8) {
                 person.giveBack(review, reason);
-                undone(learner, List.of(), "returned");
+                learner.requests.add(reason);
+                learner.isHeld = true;
             } else {
                 person.reject(review, reason);
                 undone(learner, List.copyOf(learner.proposed.keySet()), reason);
@@ -550,6 +573,7 @@ final class MemoryModel {
                             isKilling ? "has new commits" : "again since");
         }
         observe(learner);
+        written(learner);
     }
 
     /**

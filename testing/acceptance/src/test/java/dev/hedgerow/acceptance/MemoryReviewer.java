@@ -99,7 +99,12 @@ record MemoryReviewer(HedgerowClient client) {
         return client.call(
                         ReviewEndpoints.LIST_REVIEW_GROUPS,
                         new ReviewEndpoints.ListReviewGroupsRequest(
-                                GRAPH, review.id(), Optional.empty(), Optional.empty(), ALL))
+                                GRAPH,
+                                review.id(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                ALL))
                 .groups();
     }
 
@@ -115,7 +120,7 @@ record MemoryReviewer(HedgerowClient client) {
                 .call(
                         ReviewEndpoints.LIST_REVIEW_CHANGES,
                         new ReviewEndpoints.ListReviewChangesRequest(
-                                GRAPH, review.id(), group, Optional.empty(), all))
+                                GRAPH, review.id(), group, Optional.empty(), Optional.empty(), all))
                 .changes()
                 .stream()
                 .filter(row -> row.view().label().equals(label))
@@ -184,7 +189,9 @@ record MemoryReviewer(HedgerowClient client) {
                 client.call(
                         ReviewEndpoints.RETURN_REVIEW,
                         new ReviewEndpoints.ReturnReviewRequest(
-                                GRAPH, review.id(), new Review.ReturnReview(reason)));
+                                GRAPH,
+                                review.id(),
+                                new Review.ReturnReview(reason, Optional.of(review.commit()))));
     }
 
     void reject(Review review, String reason) {

@@ -38,7 +38,7 @@ class ReviewCommandsTest {
             run(node, "branch", "create", "shop", "dev");
             run(node, "query", "shop@dev", "MATCH (i:Item) SET i.price = 2");
             run(node, "query", "shop", "MATCH (i:Item) SET i.price = 3");
-            String id = found("rv_\\w+", run(node, "review", "open", "shop", "dev"));
+            String id = found("(?<=review )\\d+", run(node, "review", "open", "shop", "dev"));
             run(node, "review", "resolve", "shop", id, "Item[a.b].price=theirs");
             String shown = run(node, "review", "show", "shop", id);
             assertThat(shown)

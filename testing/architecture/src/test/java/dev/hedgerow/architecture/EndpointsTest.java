@@ -45,7 +45,7 @@ final class EndpointsTest {
                             "COMMIT_TRANSACTION",
                             "ROLL_BACK_TRANSACTION"),
                     "agents use them through MCP",
-                    List.of("FORGET", "RECALL"),
+                    List.of("CHECK_MERGE", "FORGET", "RECALL"),
                     "for other programs: nodes, probes, Prometheus, generators, consumers of changes",
                     List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
 

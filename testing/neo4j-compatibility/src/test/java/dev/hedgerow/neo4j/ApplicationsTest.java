@@ -130,7 +130,7 @@ final class ApplicationsTest {
                                 token,
                                 new ProcessBuilder("node", "--input-type=module", "-e", script)
                                         .directory(Path.of("js").toFile())))
-                .startsWith("created tea review rv_");
+                .startsWith("created tea review 1");
     }
 
     @Test

@@ -153,7 +153,8 @@ public final class McpCommand {
                         agent.call(
                                 MemoryEndpoints.PROPOSE,
                                 new MemoryEndpoints.ProposeRequest(
-                                        graph, new Memory.Propose(Optional.empty())));
+                                        graph,
+                                        new Memory.Propose(Optional.empty(), Optional.empty())));
             }
         } catch (ClientException | HedgerowException e) {
             session.terminal()

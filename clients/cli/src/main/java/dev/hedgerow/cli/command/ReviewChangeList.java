@@ -16,8 +16,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints the changes of a review, each after its id, and leaves some out. */
-record ReviewChangeList(Session session, String graph, String review) {
+record ReviewChangeList(Session session, String graph, String review, Optional<Integer> since) {
     private static final String INDENT = " ".repeat(16);
+
+    ReviewChangeList(Session session, String graph, String review) {
+        this(session, graph, review, Optional.empty());
+    }
 
     private ChangeView.Groups page(
             Optional<String> label, Optional<String> into, PageRequest page) {
@@ -25,7 +29,7 @@ record ReviewChangeList(Session session, String graph, String review) {
                 .call(
                         ReviewEndpoints.LIST_REVIEW_GROUPS,
                         new ReviewEndpoints.ListReviewGroupsRequest(
-                                graph, review, label, into, page));
+                                graph, review, label, into, since, page));
     }
 
     /** What {@code review show} prints: 100 groups, or 1,000 in a memory. */
@@ -49,6 +53,9 @@ record ReviewChangeList(Session session, String graph, String review) {
             return;
         }
         printWithRest(groups);
+        if (since.isPresent()) {
+            return;
+        }
         session.print(
                 "Leave some out: "
                         + session.command(
@@ -67,6 +74,7 @@ record ReviewChangeList(Session session, String graph, String review) {
     private String allChanges(ChangeView.Groups groups) {
         return (groups.next().isPresent() ? "There are more: " : "All values: ")
                 + session.command("review changes %s %s".formatted(graph, review))
+                + since.map(_ -> " --since-last-review").orElse("")
                 + " [ID]";
     }
 
@@ -132,7 +140,12 @@ record ReviewChangeList(Session session, String graph, String review) {
                             .call(
                                     ReviewEndpoints.LIST_REVIEW_CHANGES,
                                     new ReviewEndpoints.ListReviewChangesRequest(
-                                            graph, review, Optional.of(group), into, selection));
+                                            graph,
+                                            review,
+                                            Optional.of(group),
+                                            into,
+                                            since,
+                                            selection));
             var _ = session.answer(page, each -> each.changes().forEach(this::print));
             into = Optional.of(page.from());
             after = page.next();

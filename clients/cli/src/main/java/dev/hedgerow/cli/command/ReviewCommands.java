@@ -27,12 +27,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code review open|list|show|changes|leave-out|resolve|return|merge|undo|close}. */
+/** The commands of {@code review}. */
 @Command(
         name = "review",
         description = "Open, inspect and merge reviews (requests to merge a branch)")
 public final class ReviewCommands implements PlainCommand.Group {
     private static final int BRANCHES_SHOWN = 10;
+    private static final String SINCE =
+            "Only what differs from the version that you last approved, returned, trimmed or commented on";
+    private static final String SEEN =
+            "The commit that 'review show' printed, where your next --since-last-review starts";
 
     /** The places of violations that prevent even a preview. */
     private static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
@@ -47,11 +51,29 @@ public final class ReviewCommands implements PlainCommand.Group {
     public List<PlainCommand> plainCommands() {
         return List.of(
                 PlainCommand.of(
+                                "redact",
+                                ReviewEndpoints.REDACT_COMMENT,
+                                "Remove the text of a comment, as an administrator")
+                        .saying(r -> "Redacted the comment in review %s".formatted(r.id())),
+                PlainCommand.of(
+                                "update",
+                                ReviewEndpoints.UPDATE_REVIEW,
+                                "Add an agent's newer facts to the review of its memory")
+                        .saying(r ->
+                                "Added the newer facts. Read them with: "
+                                        + session.command(
+                                                "review show %s %s".formatted(r.graph(), r.id()))),
+                PlainCommand.of(
+                                "feedback",
+                                ReviewEndpoints.SHOW_FEEDBACK,
+                                "List the feedback on your reviews that you have not answered")
+                        .printing(new ReviewTimeline(session)::print),
+                PlainCommand.of(
                                 "approve",
                                 ReviewEndpoints.APPROVE_REVIEW,
                                 "Approve a review, as a user who has signed in")
                         .saying(r ->
-                                "Approved %s. %s"
+                                "Approved review %s. %s"
                                         .formatted(
                                                 r.id(),
                                                 r.approvals()
@@ -62,12 +84,24 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 "undo",
                                 ReviewEndpoints.UNDO_REVIEW,
                                 "Open a review that undoes a merged one")
-                        .saying(r ->
-                                "Opened a review of %s into %s of %s: %s"
-                                        .formatted(r.from(), r.into(), r.graph(), r.id())));
+                        .saying(ReviewCommands::opened));
     }
 
-    @Command(name = "open", description = "Open a review of a branch")
+    private static String opened(Review review) {
+        boolean isNew =
+                review.timeline().orElseThrow().stream()
+                        .skip(1)
+                        .allMatch(event -> event.kind().equals("merged"));
+        return "%s review %s of %s: %s into %s"
+                .formatted(
+                        isNew ? "Opened" : "Updated",
+                        review.id(),
+                        review.graph(),
+                        review.from(),
+                        review.into());
+    }
+
+    @Command(name = "open", description = "Open a review of a branch, or resubmit it")
     int open(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "FROM", description = "The branch to merge") String from,
@@ -80,18 +114,27 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT",
-                            description = "What the branch changes, and why")
-                    Optional<String> message) {
+                            description =
+                                    "What the branch changes, and why; a comment if the review exists")
+                    Optional<String> message,
+            @Option(
+                            names = "--title",
+                            paramLabel = "TEXT",
+                            description =
+                                    "The title, or a new one; default: the first line of the first message")
+                    Optional<String> title) {
         Review opened =
                 session.node()
-                        .graph(graphAddress.graph())
-                        .openReview(from, into, message.orElse(""));
+                        .call(
+                                ReviewEndpoints.OPEN_REVIEW,
+                                new ReviewEndpoints.OpenReviewRequest(
+                                        graphAddress.graph(),
+                                        new Review.OpenReview(
+                                                from, Optional.of(into), title, message)));
         return session.answer(
                 opened,
                 r -> {
-                    session.print(
-                            "Opened a review of %s into %s of %s: %s"
-                                    .formatted(r.from(), r.into(), r.graph(), r.id()));
+                    session.print(opened(r));
                     r.merged()
                             .ifPresent(commit -> session.print("Merged automatically: " + commit));
                     r.notAutomatic()
@@ -110,7 +153,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 session.node().graph(graphAddress.graph()).reviews().stream()
                         .filter(review -> all || isOpen(review))
                         .toList();
-        Table table = Table.of("REVIEW", "STATE", "FROM", "INTO", "BY", "AT", "MESSAGE");
+        Table table = Table.of("REVIEW", "STATE", "FROM", "INTO", "BY", "AT", "TITLE");
         for (Review review : reviews) {
             table.row(
                     review.id(),
@@ -119,7 +162,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     review.into(),
                     review.author(),
                     TextFormat.moment(Optional.of(review.createdAt())),
-                    review.message());
+                    review.title());
         }
         return session.answer(reviews, _ -> session.table(table, "There are no open reviews."));
     }
@@ -130,9 +173,15 @@ public final class ReviewCommands implements PlainCommand.Group {
                     "Show a review with its conflicts, failed checks and first 100 changes; 1,000 in a memory")
     int show(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(paramLabel = "REVIEW") String id) {
+            @Parameters(paramLabel = "REVIEW") String id,
+            @Option(names = "--since-last-review", description = SINCE) boolean isSince) {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Review review = graph.review(id);
+        if (isSince && session.json()) {
+            throw UsageErrors.of(
+                    "The JSON of a review has no changes: use 'review changes --since-last-review'");
+        }
+        Optional<Integer> since = isSince ? lastReview(review) : Optional.empty();
         if (session.json() || !isOpen(review)) {
             return session.answer(
                     review,
@@ -146,6 +195,21 @@ public final class ReviewCommands implements PlainCommand.Group {
                     });
         }
         print(review);
+        printEffect(graph, review, since);
+        return 0;
+    }
+
+    private static Optional<Integer> lastReview(Review review) {
+        if (review.lastReview().isEmpty()) {
+            throw UsageErrors.of(
+                    "--since-last-review needs an open review that you have reviewed before: read all of review %s without it"
+                            .formatted(review.id()));
+        }
+        return review.lastReview();
+    }
+
+    private void printEffect(GraphClient graph, Review review, Optional<Integer> since) {
+        String id = review.id();
         // read after the effect, so the printed command is refused if they show anything newer
         Review.Effect effect =
                 review.effect()
@@ -156,7 +220,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                                 .formatted(id)));
         if (effect.violations().stream().anyMatch(each -> WHOLE_MERGE.contains(each.place()))) {
             effect.violations().forEach(each -> session.print(each.problem()));
-            return 0;
+            return;
         }
         Review.Conflicts conflicts = graph.reviewConflicts(id, Optional.empty());
         var changes = new ReviewChangeList(session, review.graph(), id);
@@ -174,14 +238,29 @@ public final class ReviewCommands implements PlainCommand.Group {
                         () -> {
                             effect.datasets()
                                     .forEach(each -> session.print("  later imports: " + each));
-                            changes.printFirst(groups, effect.decisions());
+                            if (since.isEmpty()) {
+                                changes.printFirst(groups, effect.decisions());
+                            } else {
+                                printSince(review, effect, since);
+                            }
                         });
         new RivalFacts(session, review).print(rivals);
         printDecisions(conflicts);
         printChecks(effect);
         review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
+        new ReviewTimeline(session).printNextSteps(review, effect, since.isPresent());
         printCommands(review, effect, conflicts, changes);
-        return 0;
+    }
+
+    private void printSince(Review review, Review.Effect effect, Optional<Integer> since) {
+        var changes = new ReviewChangeList(session, review.graph(), review.id(), since);
+        ChangeView.Groups groups =
+                changes.first(Optional.of(effect.intoCommit()), review.standing());
+        session.print(
+                groups.groups().isEmpty()
+                        ? "No row has changed since your last review."
+                        : "Changed since your last review:");
+        changes.printFirst(groups, effect.decisions());
     }
 
     /** Prints what the reviewer can do next. */
@@ -267,11 +346,19 @@ public final class ReviewCommands implements PlainCommand.Group {
                             names = "--label",
                             paramLabel = "LABEL",
                             description = "Only groups with this label or relationship type")
-                    Optional<String> label) {
+                    Optional<String> label,
+            @Option(names = "--since-last-review", description = SINCE) boolean isSince) {
         if (group.isPresent() && label.isPresent()) {
             throw UsageErrors.of("Give either an ID or --label");
         }
-        var changes = new ReviewChangeList(session, graphAddress.graph(), id);
+        var changes =
+                new ReviewChangeList(
+                        session,
+                        graphAddress.graph(),
+                        id,
+                        isSince
+                                ? lastReview(session.node().graph(graphAddress.graph()).review(id))
+                                : Optional.empty());
         group.ifPresentOrElse(changes::printRows, () -> changes.printAll(label));
         return 0;
     }
@@ -412,39 +499,32 @@ public final class ReviewCommands implements PlainCommand.Group {
     }
 
     private void print(Review review) {
-        session.print(
-                "%s asks for the merge of %s into %s: %s"
-                        .formatted(
-                                review.author(),
-                                review.from(),
-                                review.into(),
-                                review.message().isEmpty()
-                                        ? "(no message)"
-                                        : TextFormat.plain(review.message())));
-        review.returned()
-                .ifPresent(back ->
-                        session.print(
-                                "%s: %s"
-                                        .formatted(
-                                                back.actor(), TextFormat.plain(back.message()))));
-        for (Review.LeftOut left : review.leftOut().orElse(List.of())) {
-            session.print(
-                    "%s has left out %s: %s"
-                            .formatted(
-                                    left.actor(),
-                                    TextFormat.plural(left.rows(), "row"),
-                                    TextFormat.plain(left.reason())));
-            left.changes().forEach(line -> session.print("  " + line));
-        }
-        review.notAutomatic()
-                .ifPresent(why -> session.print("It waits for a person. " + TextFormat.plain(why)));
-        review.endedBy()
-                .ifPresent(actor ->
-                        session.print(
-                                "%s by %s".formatted(review.state(), actor)
-                                        + review.merged()
-                                                .map(commit -> " as " + commit)
-                                                .orElse("")));
+        new ReviewTimeline(session).print(review);
+    }
+
+    @Command(name = "comment", description = "Comment on a review, or on one of its changes")
+    int comment(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "REVIEW") String id,
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT",
+                            required = true,
+                            description = "Plain text of at most 2,000 characters")
+                    String message,
+            @Option(
+                            names = "--change",
+                            paramLabel = "ID",
+                            description = "A row or group that 'review show' lists")
+                    Optional<String> change,
+            @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
+                    Optional<String> ifFrom) {
+        var request =
+                new ReviewEndpoints.CommentRequest(
+                        graphAddress.graph(), id, new Review.Comment(message, change, ifFrom));
+        return session.answer(
+                session.node().call(ReviewEndpoints.COMMENT_ON_REVIEW, request),
+                r -> session.print("Commented on review " + r.id()));
     }
 
     @Command(name = "return", description = "Return a review to its author")
@@ -456,10 +536,14 @@ public final class ReviewCommands implements PlainCommand.Group {
                             paramLabel = "TEXT",
                             required = true,
                             description = "What the author should change")
-                    String message) {
+                    String message,
+            @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
+                    Optional<String> ifFrom) {
         return session.answer(
-                session.node().graph(graphAddress.graph()).returnReview(id, message),
-                r -> session.print("Returned %s to %s".formatted(r.id(), r.author())));
+                session.node()
+                        .graph(graphAddress.graph())
+                        .returnReview(id, new Review.ReturnReview(message, ifFrom)),
+                r -> session.print("Returned review %s to %s".formatted(r.id(), r.author())));
     }
 
     @Command(name = "merge", description = "Merge the branch of a review if its checks pass")
@@ -493,7 +577,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 session.node().graph(graphAddress.graph()).mergeReview(id, merge, _ -> {}),
                 r ->
                         session.print(
-                                "Merged %s into %s of %s: %s"
+                                "Merged review %s into %s of %s: %s"
                                         .formatted(id, r.branch(), r.graph(), r.commit())));
     }
 
@@ -504,7 +588,10 @@ public final class ReviewCommands implements PlainCommand.Group {
     int close(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "REVIEW") String id,
-            @Option(names = "--message", defaultValue = "", description = "The reason")
+            @Option(
+                            names = {"-m", "--message"},
+                            defaultValue = "",
+                            description = "The reason")
                     String reason,
             @Option(
                             names = "--if-from",
@@ -516,6 +603,6 @@ public final class ReviewCommands implements PlainCommand.Group {
                 session.node()
                         .graph(graphAddress.graph())
                         .closeReview(id, new Review.CloseReview(Optional.of(reason), ifFrom)),
-                r -> session.print("Closed %s of %s".formatted(r.id(), r.graph())));
+                r -> session.print("Closed review %s of %s".formatted(r.id(), r.graph())));
     }
 }

@@ -93,6 +93,7 @@ final class AgentScript {
                                         review.id(),
                                         Optional.empty(),
                                         Optional.empty(),
+                                        Optional.empty(),
                                         PageRequest.FIRST))
                         .groups();
         groups.forEach(group -> group.text().lines().forEach(demoOutput::line));

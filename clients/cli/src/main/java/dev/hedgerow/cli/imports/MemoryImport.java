@@ -118,22 +118,22 @@ record MemoryImport(ImportContext context, Optional<String> scope) {
             all.addAll(written.ids());
             written.ids().stream().filter(id -> !written.known().contains(id)).forEach(added::add);
             notes.addAll(written.warnings());
-            // No other response has these.
-            written.notices()
-                    .forEach(each ->
-                            notes.add(
-                                    "Review %s, %s by %s: %s"
-                                            .formatted(
-                                                    each.review(),
-                                                    each.kind(),
-                                                    each.actor(),
-                                                    each.reason())));
+            // This write acknowledges decisions, so no later response has them.
+            written.notices().stream()
+                    .map(each ->
+                            "Review %s: %s%s"
+                                    .formatted(
+                                            each.review(),
+                                            each.headline(),
+                                            each.text().map(": "::concat).orElse("")))
+                    .filter(note -> !notes.contains(note))
+                    .forEach(notes::add);
         }
         Optional<Memory.Proposal> proposal = Optional.empty();
         if (node.call(MemoryEndpoints.SHOW_MEMORY, new OfGraph(graph)).reviewed()) {
             var body =
                     new Memory.Propose(
-                            Optional.of(context.message()).filter(_ -> !added.isEmpty()));
+                            Optional.of(context.message()).filter(_ -> !added.isEmpty()), scope);
             proposal =
                     Optional.of(
                             node.call(

@@ -261,7 +261,7 @@ public final class Session {
     /**
      * A command for the user that runs as printed, also on the directory of {@code --open}.
      *
-     * @param arguments shell words, for example {@code review show memory rv_1}
+     * @param arguments shell words, for example {@code review show memory 1}
      */
     public String command(String arguments) {
         return ShellWords.command(arguments, options.open.map(this::absolute));

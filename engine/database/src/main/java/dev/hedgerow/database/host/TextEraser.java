@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Erases versions of the rows of a {@link GraphPart}, or what they say about erased data. */
@@ -35,10 +36,9 @@ public final class TextEraser {
         this.upTo = upTo;
     }
 
-    /** The row without the texts at these positions that are erased; empty if it has none. */
-    private static Optional<byte[]> redacted(
-            byte[] stored, List<Integer> texts, Predicate<String> isErased) {
-        var fields = new ArrayList<@Nullable Object>(Tuple.decode(stored).elements());
+    /** The row without the texts at these positions that are erased. */
+    private static Tuple redacted(Tuple stored, List<Integer> texts, Predicate<String> isErased) {
+        var fields = new ArrayList<@Nullable Object>(stored.elements());
         for (int field : texts) {
             if (field < fields.size()
                     && fields.get(field) instanceof String text
@@ -46,8 +46,7 @@ public final class TextEraser {
                 fields.set(field, "[erased]");
             }
         }
-        byte[] next = Tuple.ofAll(fields).encode();
-        return Arrays.equals(next, stored) ? Optional.empty() : Optional.of(next);
+        return Tuple.ofAll(fields);
     }
 
     /**
@@ -58,20 +57,23 @@ public final class TextEraser {
     public long redact(Map<KeyRange, List<Integer>> texts, Predicate<String> isErased) {
         long count = 0;
         for (var each : texts.entrySet()) {
-            count +=
-                    edit(
-                            each.getKey(),
-                            version ->
-                                    version.value()
-                                            .flatMap(
-                                                    row -> redacted(row, each.getValue(), isErased))
-                                            .map(row ->
-                                                    tx ->
-                                                            tx.rewrite(
-                                                                    version.with(
-                                                                            Optional.of(row)))));
+            count += rewrite(each.getKey(), row -> redacted(row, each.getValue(), isErased));
         }
         return count;
+    }
+
+    /**
+     * Edits all versions of rows that are tuples. Returns the number of those that have changed.
+     */
+    public long rewrite(KeyRange keys, UnaryOperator<Tuple> editor) {
+        return edit(
+                keys,
+                version ->
+                        version.value()
+                                .flatMap(row ->
+                                        Optional.of(editor.apply(Tuple.decode(row)).encode())
+                                                .filter(next -> !Arrays.equals(next, row)))
+                                .map(row -> tx -> tx.rewrite(version.with(Optional.of(row)))));
     }
 
     /** Erases all versions of some keys, and returns their number. */

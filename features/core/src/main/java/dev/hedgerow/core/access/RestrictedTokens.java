@@ -61,6 +61,7 @@ public final class RestrictedTokens {
                     FleetEndpoints.SHOW_PLACEMENT,
                     GraphEndpoints.LIST_GRAPHS,
                     GraphEndpoints.SHOW_GRAPH,
+                    MergeEndpoints.CHECK_MERGE,
                     MergeEndpoints.PREVIEW_CHERRY_PICK,
                     MergeEndpoints.PREVIEW_MERGE,
                     MergeEndpoints.PREVIEW_REVERT,
@@ -77,6 +78,7 @@ public final class RestrictedTokens {
                     ReviewEndpoints.LIST_REVIEW_CHANGES,
                     ReviewEndpoints.LIST_REVIEW_CONFLICTS,
                     ReviewEndpoints.LIST_REVIEW_GROUPS,
+                    ReviewEndpoints.SHOW_FEEDBACK,
                     ReviewEndpoints.SHOW_REVIEW,
                     ReviewEndpoints.SHOW_RULES,
                     RowEndpoints.DIFF,
@@ -129,6 +131,7 @@ public final class RestrictedTokens {
                     TransactionEndpoints.RUN_STATEMENT,
                     // It opens, updates and withdraws its reviews. An undo is one of them.
                     ReviewEndpoints.CLOSE_REVIEW,
+                    ReviewEndpoints.COMMENT_ON_REVIEW,
                     ReviewEndpoints.OPEN_REVIEW,
                     ReviewEndpoints.UNDO_REVIEW);
 

@@ -4,7 +4,9 @@ import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.GraphEndpoints;
 import dev.hedgerow.api.NoParameters;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -42,7 +44,7 @@ final class CallerAccess {
                     case "run_query", "operation", "release", "source" -> true;
                     case "create_graph" -> Authorizer.mayCreateSome(principal);
                     case "change_schema" -> Authorizer.has(principal, Privilege.SCHEMA);
-                    case "merge" ->
+                    case "merge", "comment" ->
                             Authorizer.has(principal, Privilege.WRITE)
                                     || Authorizer.has(principal, Privilege.APPROVE);
                     default ->
@@ -64,16 +66,26 @@ final class CallerAccess {
             return "\nYour token writes only to the branch %s."
                     .formatted(prefix.substring(0, prefix.length() - 1));
         }
-        List<String> own = ownBranches(call, prefix);
+        var waiting = new ArrayList<String>();
+        List<String> own = ownBranches(call, prefix, waiting);
         return "\nYour token writes only to branches whose names begin with %s.".formatted(prefix)
                 + (own.isEmpty()
                         ? " list_branches finds those of earlier conversations."
                         : " You have these from earlier conversations: %s. Read them with `at`, because main lacks what is not merged. list_branches has all."
-                                .formatted(String.join(", ", own)));
+                                .formatted(String.join(", ", own)))
+                + (waiting.isEmpty()
+                        ? ""
+                        : "\nReviewers wait for your answer: call reviews for %s."
+                                .formatted(String.join(", ", waiting)));
     }
 
-    /** A model trusts the instructions, so they name no branch that someone else has named. */
-    private static List<String> ownBranches(ToolCall call, String prefix) {
+    /**
+     * A model trusts the instructions, so they name no branch that someone else has named, and
+     * quote no feedback.
+     *
+     * @param waiting receives the graphs with unanswered feedback
+     */
+    private static List<String> ownBranches(ToolCall call, String prefix, List<String> waiting) {
         var own = new ArrayList<String>();
         var graphs =
                 new GraphEndpoints.ListGraphsRequest(
@@ -84,6 +96,12 @@ final class CallerAccess {
             for (Object each :
                     ReadTools.list(call.send(GraphEndpoints.LIST_GRAPHS, graphs), "graphs")) {
                 String graph = String.valueOf(((Map<?, ?>) each).get("name"));
+                if (!ReadTools.list(
+                                call.send(ReviewEndpoints.SHOW_FEEDBACK, new OfGraph(graph)),
+                                "events")
+                        .isEmpty()) {
+                    waiting.add(graph);
+                }
                 var request = new BranchEndpoints.PageOfGraph(graph, page);
                 ReadTools.list(call.send(BranchEndpoints.LIST_BRANCHES, request), "branches")
                         .stream()

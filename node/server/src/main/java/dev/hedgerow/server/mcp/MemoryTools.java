@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemoryTools {
     private static final int DATE_CHARS = 10;
-    private static final int CHANGES_MAX = 10;
+
     private static final int ERASED_MAX = 30;
 
     private MemoryTools() {}
@@ -257,7 +257,8 @@ final class MemoryTools {
                 call.send(
                         MemoryEndpoints.PROPOSE,
                         new MemoryEndpoints.ProposeRequest(
-                                call.graph(), new Memory.Propose(call.optional("message"))));
+                                call.graph(),
+                                new Memory.Propose(call.optional("message"), scope(call))));
         var content = new LinkedHashMap<String, Object>();
         describe(call, proposal, content);
         return answer(call, proposal, content);
@@ -271,6 +272,12 @@ final class MemoryTools {
         content.put("review", review);
         if ("merged".equals(proposal.get("state"))) {
             content.put("next_step", "It was merged at once, so other agents recall it too.");
+            return;
+        }
+        if ("returned".equals(proposal.get("state"))) {
+            content.put(
+                    "next_step",
+                    "A reviewer has returned this review. New facts wait until you answer the request, in the project that it concerns.");
             return;
         }
         content.put("link", call.link(call.graph(), review));
@@ -303,31 +310,14 @@ final class MemoryTools {
 
     private static List<String> notices(Map<String, Object> response) {
         return objects(response, "notices").stream()
-                .map(notice -> {
-                    String what =
-                            switch (String.valueOf(notice.get("kind"))) {
-                                case "returned" ->
-                                        "has returned your review. Correct your memory, and propose again";
-                                case "rejected" ->
-                                        "has rejected your review, so its changes are undone in your memory";
-                                default ->
-                                        "has left changes out of your review, so they are undone in your memory";
-                            };
-                    List<?> changes = ReadTools.list(notice, "changes");
-                    String reason = String.valueOf(notice.get("reason"));
-                    return "%s %s. Reason: %s"
-                                    .formatted(
-                                            notice.get("actor"),
-                                            what,
-                                            reason.isEmpty() ? "none given" : reason)
-                            + changes.stream()
-                                    .limit(CHANGES_MAX)
-                                    .map(line -> "\n" + line)
-                                    .collect(Collectors.joining())
-                            + (changes.size() > CHANGES_MAX
-                                    ? "\n… %s changes in all".formatted(notice.get("rows"))
-                                    : "");
-                })
+                .map(notice ->
+                        ReviewTool.feedback(notice)
+                                + switch (String.valueOf(notice.get("kind"))) {
+                                    case "rejected", "left-out" ->
+                                            "\nThese changes are undone in your memory.";
+                                    default ->
+                                            "\nCorrect your memory if needed, and answer with propose, unless you just have.";
+                                })
                 .toList();
     }
 

@@ -98,6 +98,7 @@ final class ReadTools {
         }
         var content = fields(page, "graph", "next");
         content.put("branches", branches);
+        ReviewTool.addFeedback(call, content);
         return new Content(content);
     }
 
@@ -149,6 +150,7 @@ final class ReadTools {
                 .allMatch(name -> types.stream().anyMatch(type -> hasName(type, name)))) {
             content.put("next_step", "Some types do not exist; leave `types` out to see all.");
         }
+        ReviewTool.addFeedback(call, content);
         return new Content(content);
     }
 
@@ -297,6 +299,13 @@ final class ReadTools {
                                             .anyMatch(ReadTools::needsUnifying)
                                     ? " Call unify_duplicates first."
                                     : ""));
+        } else if (list(preview, "violations").isEmpty()) {
+            ReviewTool.addChecks(
+                    call.send(
+                            MergeEndpoints.CHECK_MERGE,
+                            new MergeEndpoints.CheckMergeRequest(
+                                    call.graph(), call.text("from"), call.optional("into"))),
+                    content);
         }
         return new Content(content);
     }

@@ -1,19 +1,25 @@
 package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The tool {@code reviews}. It leaves out what is empty, because a model pays for each word. */
 final class ReviewTool {
     private static final int PAGE = 25;
+    private static final int CHANGES_MAX = 10;
 
     private ReviewTool() {}
 
@@ -46,6 +52,7 @@ final class ReviewTool {
                                     id.get(),
                                     Optional.empty(),
                                     Optional.of(String.valueOf(effect.get("intoCommit"))),
+                                    Optional.empty(),
                                     page));
             List<?> all = ReadTools.list(groups, "groups");
             List<Object> shown = AnswerSize.fitting(all.stream().map(ReviewTool::text).toList());
@@ -57,11 +64,7 @@ final class ReviewTool {
                         "next", String.valueOf(((Map<?, ?>) all.get(shown.size() - 1)).get("id")));
             }
         }
-        if (found.stream().anyMatch(each -> "returned".equals(((Map<?, ?>) each).get("state")))) {
-            content.put(
-                    "next_step",
-                    "A reviewer returned a request: `returned` says what to change. Change the branch `from`, and call merge again.");
-        }
+        addFeedback(call, content);
         return new Content(content);
     }
 
@@ -93,6 +96,77 @@ final class ReviewTool {
                                         "It was merged before.")));
     }
 
+    static ToolAnswer comment(ToolCall call) {
+        var body = new Review.Comment(call.text("message"), Optional.empty(), Optional.empty());
+        return new Content(
+                ReadTools.fields(
+                        call.send(
+                                ReviewEndpoints.COMMENT_ON_REVIEW,
+                                new ReviewEndpoints.CommentRequest(
+                                        call.graph(), call.text("review"), body)),
+                        "graph",
+                        "state"));
+    }
+
+    /**
+     * Adds the caller's unanswered feedback to the answer of a tool with which conversations begin.
+     */
+    static void addFeedback(ToolCall call, Map<String, Object> content) {
+        Map<String, Object> response =
+                call.send(ReviewEndpoints.SHOW_FEEDBACK, new OfGraph(call.graph()));
+        List<Object> shown =
+                AnswerSize.fitting(
+                        ReadTools.list(response, "events").stream()
+                                .map(each -> feedback((Map<?, ?>) each))
+                                .toList());
+        if (!shown.isEmpty()) {
+            content.put("feedback", shown);
+            content.merge(
+                    "next_step",
+                    "Reviewers wait for your answer: `feedback` has %d of %s messages. Change the review's branch and call merge again, or answer with comment."
+                            .formatted(shown.size(), response.get("total")),
+                    "%s %s"::formatted);
+        }
+    }
+
+    static String feedback(Map<?, ?> event) {
+        return "Review %s: %s".formatted(event.get("review"), event(event));
+    }
+
+    /**
+     * Anybody can be an author, so only the words of those who decide reach a model, as a
+     * quotation.
+     */
+    private static String event(Map<?, ?> fields) {
+        Review.Event event = JsonMapper.shared().convertValue(fields, Review.Event.class);
+        return event.headline()
+                + event.text()
+                        .filter(_ -> event.byReviewer())
+                        .map(text -> ": " + ValueTexts.quoted(ValueTexts.escaped(text)))
+                        .orElse("")
+                + event.redactedBy().map(_ -> " (redacted)").orElse("")
+                + event.changes().stream()
+                        .limit(CHANGES_MAX)
+                        .map("\n"::concat)
+                        .collect(Collectors.joining())
+                + (event.changes().size() > CHANGES_MAX
+                        ? "\n… %d changes in all".formatted(event.count())
+                        : "");
+    }
+
+    /** Adds the checks that fail, from the effect of a review or from a run of their own. */
+    static void addChecks(Map<?, ?> result, Map<String, Object> content) {
+        if (!ReadTools.list(result, "failedChecks").isEmpty()) {
+            Map<String, Object> checks = ReadTools.fields(result, "failedChecks", "checksNotRun");
+            checks.values().remove(Map.of());
+            content.putAll(checks);
+            content.merge(
+                    "next_step",
+                    "`failedChecks` block the merge of a review: see their rows with run_query at your branch, correct them, and call merge.",
+                    (old, first) -> first + " " + old);
+        }
+    }
+
     /** A group that is shown in part begins with its id. */
     private static String text(Object group) {
         Map<?, ?> all = (Map<?, ?>) group;
@@ -113,6 +187,7 @@ final class ReviewTool {
                                         .orElseThrow(() -> Call.invalid("'group' needs 'review'")),
                                 Optional.of(group),
                                 Optional.empty(),
+                                Optional.empty(),
                                 selection));
         var content = ReadTools.fields(page, "graph", "next");
         content.put("reviews", List.of());
@@ -131,29 +206,18 @@ final class ReviewTool {
 
     private static Map<String, Object> review(Map<?, ?> review) {
         var shown =
-                ReadTools.fields(
-                        review,
-                        "id",
-                        "state",
-                        "from",
-                        "into",
-                        "title",
-                        "returned",
-                        "reason",
-                        "notAutomatic");
-        if (review.get("leftOut") instanceof List<?> left) {
-            shown.put(
-                    "leftOut",
-                    AnswerSize.fitting(
-                            left.reversed().stream()
-                                    .map(each ->
-                                            ReadTools.fields(
-                                                    (Map<?, ?>) each,
-                                                    "actor",
-                                                    "reason",
-                                                    "rows",
-                                                    "changes"))
-                                    .toList()));
+                ReadTools.fields(review, "id", "state", "from", "into", "title", "notAutomatic");
+        if (review.get("timeline") instanceof List<?> timeline) {
+            List<String> events =
+                    timeline.reversed().stream().map(each -> event((Map<?, ?>) each)).toList();
+            var newest = new ArrayList<>(AnswerSize.fitting(events).reversed());
+            if (newest.size() < events.size()) {
+                newest.addFirst("… %d earlier events".formatted(events.size() - newest.size()));
+            }
+            shown.put("timeline", newest);
+        }
+        if (review.get("earlier") instanceof Map<?, ?> earlier) {
+            shown.put("earlier", feedback(earlier));
         }
         if (review.get("effect") instanceof Map<?, ?> effect) {
             var told =

@@ -60,7 +60,7 @@ record ToolCall(
      * A command for the caller's user that runs as printed, also when the node is that of a
      * directory.
      *
-     * @param arguments shell words, for example {@code review show memory rv_1}
+     * @param arguments shell words, for example {@code review show memory 1}
      */
     String command(String arguments) {
         return ShellWords.command(arguments, caller.directory().map(Path::toString));

@@ -51,6 +51,8 @@ final class WriteTools {
                 WriteTools::write,
                 "merge",
                 WriteTools::merge,
+                "comment",
+                ReviewTool::comment,
                 "unify_duplicates",
                 WriteTools::unify);
     }
@@ -150,7 +152,9 @@ final class WriteTools {
         Map<String, Object> branch =
                 call.send(
                         BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(call.graph(), body));
-        return new Content(ReadTools.fields(branch, "graph", "name", "commit"));
+        var content = ReadTools.fields(branch, "graph", "name", "commit");
+        ReviewTool.addFeedback(call, content);
+        return new Content(content);
     }
 
     private static ToolAnswer write(ToolCall call) {
@@ -320,6 +324,14 @@ final class WriteTools {
             content.put("commit", commit);
             return new Content(content);
         }
+        return waiting(call, review, preview, content);
+    }
+
+    private static ToolAnswer waiting(
+            ToolCall call,
+            Map<String, Object> review,
+            Map<String, Object> preview,
+            Map<String, Object> content) {
         String graph = String.valueOf(review.get("graph"));
         String id = String.valueOf(review.get("id"));
         content.put("link", call.link(graph, id));
@@ -337,6 +349,15 @@ final class WriteTools {
                         + (ReadTools.list(preview, CONFLICTS).isEmpty()
                                 ? ""
                                 : ". Only a reviewer decides its conflicts, so `take` and `resolutions` were not used: to resolve them yourself, merge `into` into your branch, and call merge again."));
+        if (review.get("effect") instanceof Map<?, ?> effect) {
+            ReviewTool.addChecks(effect, content);
+            if (!ReadTools.list(effect, "violations").isEmpty()) {
+                content.put("violations", AnswerSize.fitting(ReadTools.list(effect, "violations")));
+            }
+        }
+        if (review.get("earlier") instanceof Map<?, ?> earlier) {
+            content.put("earlier", ReviewTool.feedback(earlier));
+        }
         return new Content(content);
     }
 }

@@ -51,6 +51,8 @@ tools:
       graph: {type: string}
       branches: {type: array, items: {type: object}}
       next: {type: string, optional: true}
+      feedback: {type: array, optional: true}
+      next_step: {is: next_step, optional: true}
 
   - name: describe_schema
     title: Describe the schema
@@ -75,6 +77,7 @@ tools:
       counts: {type: object, optional: true}
       omitted: {type: array, optional: true, items: {type: string}}
       next_step: {is: next_step, optional: true}
+      feedback: {type: array, optional: true}
 
   - name: query
     title: Query with Cypher
@@ -189,6 +192,8 @@ tools:
       graph: {type: string}
       name: {type: string}
       commit: {type: string}
+      feedback: {type: array, optional: true}
+      next_step: {is: next_step, optional: true}
 
   - name: write
     title: Write to a branch
@@ -277,7 +282,7 @@ tools:
 
   - name: preview_merge
     title: Preview a merge
-    description: Shows what the merge of a branch would change, and its conflicts. Writes nothing.
+    description: Shows what the merge of a branch would change, its conflicts and failing checks. Writes nothing.
     effect: read
     input:
       graph: {is: graph}
@@ -294,6 +299,8 @@ tools:
       violations: {type: array, items: {type: object}, description: "Rules of the schema that the result would break"}
       truncated: {type: boolean}
       next_step: {is: next_step, optional: true}
+      failedChecks: {type: array, optional: true}
+      checksNotRun: {type: object, optional: true}
 
   - name: unify_duplicates
     title: Unify duplicates
@@ -345,25 +352,43 @@ tools:
       review: {type: string, optional: true}
       link: {type: string, optional: true, description: The review in the console}
       next_step: {is: next_step, optional: true}
+      failedChecks: {type: array, optional: true}
+      checksNotRun: {type: object, optional: true}
+      violations: {type: array, optional: true}
+      earlier: {type: string, optional: true}
 
   - name: reviews
     title: Read requests to merge
     description: |
-      Lists the requests to merge of a graph, the newest first, or shows one with its `changes`. A reviewer can return a request
-      with a message that says what to change, close it with a `reason`, or take rows out: `leftOut` says why. `effect` has what keeps it from being merged.
+      Lists the requests to merge of a graph, the newest first, or shows one with its `changes` and `timeline`.
+      `feedback` quotes what reviewers have told you, until you answer. `effect` has what keeps it from being merged.
     effect: read
     input:
       graph: {is: graph}
-      review: {type: string, optional: true, description: "Only this one, rv_…"}
+      review: {type: string, optional: true, description: "Only the one with this number"}
       state: {type: string, optional: true, enum: [open, returned, merged, closed]}
       group: {type: string, optional: true, description: Lists the rows of this group of the review}
       after: {type: string, optional: true, description: "The `next` of the answer before"}
     output:
       graph: {type: string}
-      reviews: {type: array, items: {type: object, required: [id, state, from, into], properties: {id: {type: string}, state: {type: string}, from: {type: string}, into: {type: string}, title: {type: string}, returned: {type: object}, reason: {type: string}, leftOut: {type: array}, effect: {type: object}}}}
+      reviews: {type: array, items: {type: object, required: [id, state, from, into], properties: {id: {type: string}, state: {type: string}, from: {type: string}, into: {type: string}, title: {type: string}, timeline: {type: array}, effect: {type: object}}}}
       changes: {type: string, optional: true, description: "A line for each row: + created, - deleted, ~ changed, with [-old-]{+new+} words"}
       next: {type: string, optional: true}
       next_step: {is: next_step, optional: true}
+      feedback: {type: array, optional: true}
+
+  - name: comment
+    title: Answer a reviewer
+    description: Comments on your review, which marks its `feedback` as answered. To resubmit it, call merge instead.
+    effect: write
+    input:
+      graph: {is: graph}
+      review: {type: string, description: Its number}
+      message: {type: string, maxLength: 2000, description: Your answer}
+      idempotency_key: {is: key, optional: true}
+    output:
+      graph: {type: string}
+      state: {type: string}
 
   - name: history
     title: History of a node

@@ -748,6 +748,18 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergePreview"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/merge/checks:
+    get:
+      tags: [Merge]
+      operationId: checkMerge
+      description: "Runs the checks of `into` on the result of a merge, as its review would."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: from, in: query, required: true, schema: {type: string}}
+        - {name: into, in: query, schema: {type: string, default: main}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergeChecks"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/merge/unify:
     post:
       tags: [Merge]
@@ -822,7 +834,7 @@ paths:
     post:
       tags: [Review]
       operationId: openReview
-      description: "Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that has not ended: a further request replaces its title and message, and opens it again if it was returned. The merge of the branches ends it. If the rule of `into` allows it, it is merged at once."
+      description: "Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that has not ended: a further request adds its message as a comment, and opens it again if it was returned. The merge of the branches ends it. If the rule of `into` allows it, it is merged at once."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -851,6 +863,7 @@ paths:
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: group, in: query, description: "Lists only the rows of the group, or the row, with this id", schema: {type: string}}
         - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
+        - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: integer}}
         - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
         - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
@@ -868,6 +881,7 @@ paths:
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: label, in: query, description: "Lists only groups with rows of this entry of the summary", schema: {type: string}}
         - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
+        - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: integer}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -945,6 +959,54 @@ paths:
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ReturnReview"}}}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/comments:
+    post:
+      tags: [Review]
+      operationId: commentOnReview
+      description: "Adds a comment, as an author of the review or as a caller who may decide it. An author's comment answers its feedback. The response has no `effect`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ReviewComment"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/redact:
+    post:
+      tags: [Review]
+      operationId: redactComment
+      description: "Removes the text of a comment or reason. Needs the right to administer all branches."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RedactComment"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/update:
+    post:
+      tags: [Review]
+      operationId: updateReview
+      description: "Adds the newer facts of a standing branch to its review. It needs the right to merge, and makes nobody an author."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/feedback:
+    get:
+      tags: [Review]
+      operationId: showFeedback
+      description: "The feedback on the caller's reviews that it has not answered with a comment or another request to merge."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ReviewFeedback"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/reviews/{review}/merge:
     post:
@@ -1055,7 +1117,7 @@ paths:
     get:
       tags: [Memory]
       operationId: brief
-      description: "What an agent should know when a conversation starts. It takes no notices."
+      description: "What an agent should know when a conversation starts."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: scope, in: query, description: "The project whose facts it has, besides those without a scope", schema: {type: string}}
@@ -3544,17 +3606,6 @@ components:
         dependents: {type: integer}
         changes: {type: array, items: {type: string}, description: "The first 100 dependents, a line each"}
         erasures: {type: array, items: {type: string}, description: "The ids of the operations that erase the facts; none for a repeated request"}
-    LeftOut:
-      description: "Rows that a reviewer has returned to the merge base."
-      type: object
-      required: [actor, at, commit, reason, rows, changes]
-      properties:
-        actor: {type: string}
-        at: {type: string, format: date-time}
-        commit: {type: string, description: "On the merged branch"}
-        reason: {type: string}
-        rows: {type: integer}
-        changes: {type: array, items: {type: string}, description: "The first 100, a line each; none after an erasure in the graph"}
     Lifetime:
       description: "When a branch is deleted."
       type: object
@@ -3664,12 +3715,13 @@ components:
     MemoryBrief:
       description: "The pinned facts of a scope, and then its 20 newest."
       type: object
-      required: [facts, moreFacts, waitingFacts, openReviews]
+      required: [facts, moreFacts, waitingFacts, openReviews, notices]
       properties:
         facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
         moreFacts: {type: integer, description: "The number of all others"}
         waitingFacts: {type: integer, description: "The facts that the caller has added, changed or forgotten, and that no review has merged yet"}
         openReviews: {type: integer, description: "Of all agents, counted up to 100"}
+        notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}, description: "The unanswered feedback that concerns the scope"}
     MemoryLink:
       description: "A relationship between two entities, by their names."
       type: object
@@ -3679,17 +3731,6 @@ components:
         type: {type: string}
         to: {type: string}
       additionalProperties: false
-    MemoryNotice:
-      description: "A decision of a reviewer. Exactly one response has it, and a proposal without a message has none."
-      type: object
-      required: [kind, review, actor, reason, rows, changes]
-      properties:
-        kind: {type: string, enum: [left-out, rejected, returned]}
-        review: {type: string}
-        actor: {type: string}
-        reason: {type: string}
-        rows: {type: integer, description: "That have left the caller's branch or returned to it"}
-        changes: {type: array, items: {type: string}, description: "The first of them as they were proposed, a line each"}
     MemoryProposal:
       description: "The review of a standing branch."
       type: object
@@ -3697,7 +3738,7 @@ components:
       properties:
         review: {type: string, description: "Absent if there is nothing to merge"}
         state: {type: string, enum: [open, returned, merged, closed], description: "`merged` if a rule has accepted it"}
-        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
+        notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}}
     MemoryWrite:
       description: "The result of remembering or forgetting. A request that is repeated with its idempotency key gets the same ids, also those that are known or deleted, but no hints at similar facts or entities."
       type: object
@@ -3711,7 +3752,7 @@ components:
         deleted: {type: array, items: {type: string}, description: "The element ids of the deleted nodes, at most 100, the entities first; an erasure takes them"}
         deletedFacts: {type: integer, description: "The number of all deleted facts"}
         proposal: {$ref: "#/components/schemas/MemoryProposal", description: "If the request has opened a review"}
-        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
+        notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}}
         warnings: {type: array, items: {type: string}}
     Merge:
       description: "A request to merge a branch into another one."
@@ -3727,6 +3768,13 @@ components:
         message: {type: string, maxLength: 4096}
         reason: {type: string, maxLength: 1000, description: "Why an administrator merges although the branch brings commits of another owner, or a check of its review fails"}
       additionalProperties: false
+    MergeChecks:
+      description: "The checks that would block the review of a merge."
+      type: object
+      required: [failedChecks, checksNotRun]
+      properties:
+        failedChecks: {type: array, items: {type: string}, description: "Those that have rows on the result, or cannot run on it"}
+        checksNotRun: {type: object, additionalProperties: {type: string}, description: "Why some of them could not run, by name"}
     MergePreview:
       description: "The preview of a merge. With violations, the merge would be refused."
       type: object
@@ -3753,7 +3801,7 @@ components:
         ifFrom: {type: string, description: "The merge is refused if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits."}
         ifInto: {type: string, description: "The merge is refused if `into` has another head"}
         ifDecisions: {type: string, description: "The merge is refused if changes and decisions have another digest. Without it, the effect must be that from the opening of the review, and all decisions the caller's own."}
-        message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
+        message: {type: string, maxLength: 2000, description: "Default: title and description of the review"}
         reason: {type: string, maxLength: 1000, description: "Why an administrator merges although a check fails, approvals are missing, or the branch brings commits of another owner"}
       additionalProperties: false
     MergeRule:
@@ -3928,7 +3976,7 @@ components:
         from: {type: string, description: "The branch to merge"}
         into: {type: string, default: main}
         title: {type: string, maxLength: 200, description: "Default: the first line of the message"}
-        message: {type: string, maxLength: 2000}
+        message: {type: string, maxLength: 2000, description: "The description; a comment if the review exists"}
       additionalProperties: false
     Operation:
       description: "A durable operation with its steps."
@@ -4109,7 +4157,8 @@ components:
       description: "A request for a review."
       type: object
       properties:
-        message: {type: string, maxLength: 2000, description: "For the reviewer. With one, a returned review is opened again although nothing is new."}
+        message: {type: string, maxLength: 2000, description: "For the reviewer. It answers the feedback of the scope, and so resubmits a returned review."}
+        scope: {type: string, maxLength: 200, description: "Whose feedback the message answers"}
       additionalProperties: false
     ProposedGraph:
       description: "The open graph that some files describe."
@@ -4228,7 +4277,7 @@ components:
       required: [url, events]
       properties:
         url: {type: string, maxLength: 2000}
-        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "cell.unwritable", "cell.unstable", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "graph.restored", "review.opened", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "cell.unwritable", "cell.unstable", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "graph.restored", "review.opened", "review.commented", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
         graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
         branch: {type: string, description: "For `branch.committed`; default: `main`"}
       additionalProperties: false
@@ -4353,13 +4402,20 @@ components:
         entities: {type: array, items: {type: string}, description: "Those of the facts; without arguments, those with the most facts and links"}
         links: {type: array, items: {$ref: "#/components/schemas/MemoryLink"}, description: "Of these entities, and those that match the query, the best first"}
         moreLinks: {type: integer, description: "A lower bound of the number of others"}
-        notices: {type: array, items: {$ref: "#/components/schemas/MemoryNotice"}}
+        notices: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}}
         warnings: {type: array, items: {type: string}}
     Reconcile:
       description: "A request to compare registry, cells and volumes."
       type: object
       properties:
         apply: {type: boolean, description: "Whether to make the proposed repairs, which change only the registry"}
+      additionalProperties: false
+    RedactComment:
+      description: "A request to remove the text of an event."
+      type: object
+      required: [comment]
+      properties:
+        comment: {type: integer, description: "Its number in the timeline"}
       additionalProperties: false
     Release:
       description: "The commit that readers of a branch see."
@@ -4469,6 +4525,7 @@ components:
       required: [message]
       properties:
         message: {type: string, maxLength: 2000, description: "What the author should change"}
+        ifFrom: {type: string, description: "The commit that you have read. Default: that of your last review, or of the opening"}
       additionalProperties: false
     RevertTo:
       description: "A request to revert a branch to an earlier state."
@@ -4484,28 +4541,38 @@ components:
     Review:
       description: "A request to merge a branch, which waits for a caller who may."
       type: object
-      required: [id, graph, from, into, title, message, author, createdAt, commit, state, standing]
+      required: [id, graph, from, into, title, description, author, createdAt, commit, state, standing]
       properties:
-        id: {type: string}
+        id: {type: string, description: "Its number within the graph, from 1"}
         graph: {type: string}
         from: {type: string}
         into: {type: string}
-        title: {type: string}
-        message: {type: string}
+        title: {type: string, description: "Stays the same over all rounds, unless an author sets another"}
+        description: {type: string}
         author: {type: string, description: "Who asked for the merge"}
         createdAt: {type: string, format: date-time}
         commit: {type: string, description: "The newest commit of `from` when the author asked"}
         state: {type: string, enum: [open, returned, merged, closed], description: "`open`, `returned`, `merged` or `closed`"}
-        returned: {$ref: "#/components/schemas/ReviewReturn", description: "The last time that a reviewer gave it back to its author"}
         effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the server is too busy, and in lists."}
         endedBy: {type: string, description: "Who merged or closed it"}
         endedAt: {type: string, format: date-time}
-        reason: {type: string, description: "Why it was closed without a merge"}
         merged: {type: string, description: "The commit of the merge"}
-        leftOut: {type: array, items: {$ref: "#/components/schemas/LeftOut"}, description: "What reviewers have taken out of the branch; absent in lists"}
+        timeline: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}, description: "All events, the oldest first; absent in lists"}
+        earlier: {$ref: "#/components/schemas/ReviewEvent", description: "How a reviewer has refused earlier work of a branch with this name, or of its parent"}
+        lastReview: {type: integer, description: "The id of the event in which the caller last approved, returned, trimmed or commented on this open review; send it as `since`"}
+        newerFacts: {type: integer, description: "The number of facts that a standing branch has proposed since `commit`. They wait for an update or for the next review."}
         notAutomatic: {type: string, description: "Why the rule of `into` has not merged it"}
         approvals: {$ref: "#/components/schemas/Approvals", description: "Absent if there are none and none are needed, and in lists"}
         standing: {type: boolean, description: "Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows."}
+    ReviewComment:
+      description: "A comment on a review."
+      type: object
+      required: [message]
+      properties:
+        message: {type: string, maxLength: 2000, description: "Plain text"}
+        change: {type: string, description: "The id of the row or group that it refers to"}
+        ifFrom: {type: string, description: "The commit that you have read. Default: that of your last review, or of the opening"}
+      additionalProperties: false
     ReviewConflict:
       description: "A conflict, and the decision that applies to its present values."
       type: object
@@ -4562,6 +4629,31 @@ components:
         notes: {type: array, items: {type: string}, description: "Whatever else it changes, a sentence each"}
         warnings: {type: array, items: {type: string}, description: "Why it needs a closer look, a sentence each"}
         erasable: {type: boolean, description: "Whether the caller can `erase` it when leaving it out"}
+    ReviewEvent:
+      description: "One entry of a review's timeline."
+      type: object
+      required: [review, id, kind, actor, at, byReviewer, count, changes]
+      properties:
+        review: {type: string}
+        id: {type: integer, description: "Its position, from 1"}
+        kind: {type: string, enum: [opened, commits-added, retitled, comment, changes-requested, resubmitted, left-out, conflict-resolved, approved, rejected, closed, merged, undone]}
+        actor: {type: string}
+        at: {type: string, format: date-time}
+        byReviewer: {type: boolean, description: "Whether its actor could decide the review. Only such texts reach agents."}
+        text: {type: string, description: "A comment or reason, as unescaped plain text; for `retitled`, the former title"}
+        commit: {type: string, description: "The commit of the branch that its actor had read, or that of the merge"}
+        change: {type: string, description: "The id of the row or group that a comment refers to"}
+        count: {type: integer, description: "Of the rows or conflicts that it concerns"}
+        changes: {type: array, items: {type: string}, description: "The first of them, an escaped line each; none after an erasure in the graph"}
+        related: {type: string, description: "The review that undoes this one; for `opened`, the one that this undoes"}
+        redactedBy: {type: string, description: "Who has removed its text"}
+    ReviewFeedback:
+      description: "What reviewers have told the caller, who has not answered it."
+      type: object
+      required: [events, total]
+      properties:
+        events: {type: array, items: {$ref: "#/components/schemas/ReviewEvent"}, description: "The first 20; those of open reviews come first"}
+        total: {type: integer, description: "The number of all, at most 200"}
     ReviewPage:
       description: "A page of reviews, newest first. `next` is the position of the next page."
       type: object
@@ -4570,14 +4662,6 @@ components:
         graph: {type: string}
         reviews: {type: array, items: {$ref: "#/components/schemas/Review"}}
         next: {type: string}
-    ReviewReturn:
-      description: "The message of a reviewer to the author."
-      type: object
-      required: [actor, at, message]
-      properties:
-        actor: {type: string}
-        at: {type: string, format: date-time}
-        message: {type: string}
     RevokedKey:
       description: "A revoked key."
       type: object

@@ -208,6 +208,8 @@ final class AuditTest {
                         "CREATE (:Town {code: 'A'}), (:Town {code: 'B'})");
         leaves("return a review", "POST %s/return".formatted(review), "{'message': 'again'}");
         leaves("open a review", "POST /graphs/r/reviews", "{'from': 'x'}");
+        leaves("comment on a review", "POST %s/comments".formatted(review), "{'message': 'so'}");
+        leaves("redact a comment", "POST %s/redact".formatted(review), "{'comment': 2}");
         leaves(
                 "decide about conflicts",
                 "PUT %s/resolutions".formatted(review),

@@ -265,7 +265,7 @@ final class DelegationTest {
         assertThat(mcp(home, "start_branch", "'name': 'agent/lou/1'")).contains("co_");
         assertThat(mcp(home, "write", "'branch': 'agent/lou/1', 'cypher': 'CREATE ()'"))
                 .contains("co_");
-        assertThat(mcp(home, "merge", "'from': 'agent/lou/1'")).contains("rv_");
+        assertThat(mcp(home, "merge", "'from': 'agent/lou/1'")).contains("/reviews/");
 
         assertThat(admin("GET /graphs/mcp/reviews", "").body())
                 .contains("\"author\":\"lou via robin\"", "\"state\":\"open\"");
@@ -444,7 +444,7 @@ final class DelegationTest {
         String review = propose(mia, graph, "mia/x", "CREATE (:Town {code: 'A'})");
         ok(ask(noor, "POST %s/merge".formatted(review), "{}"));
         Answer undo = ok(ask(noor, "POST %s/undo".formatted(review), ""));
-        assertThat(undo.text("from")).startsWith("noor/undo/rv_");
+        assertThat(undo.text("from")).matches("noor/undo/\\d+-\\w+");
         ok(ask(mia, "POST /graphs/%s/reviews/%s/merge".formatted(graph, undo.text("id")), "{}"));
 
         assertThat(server.cypher(mia, graph, "main", "MATCH (n) RETURN n").json().get("rows"))

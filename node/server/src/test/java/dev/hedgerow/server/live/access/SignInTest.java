@@ -188,7 +188,7 @@ final class SignInTest {
                     Map.of("graph", "g", "branch", branch, "cypher", "CREATE (:A)"));
         }
         assertThat(server.tool(agent, "merge", Map.of("graph", "g", "from", "agent/mia/1")).body())
-                .contains("rv_");
+                .contains("/reviews/");
         assertThat(server.get("/v1/graphs/g/reviews").json().at("/reviews/0/author").asString())
                 .isEqualTo("mia via app");
         assertThat(

@@ -69,7 +69,7 @@ class TokenScopeTest {
                 route.path()
                         .replace("{graph}", graph)
                         .replace("{branch}", "agent%2Fone")
-                        .replace("{review}", "rv_00000000000000000000000000")
+                        .replace("{review}", "999")
                         .replace("{tag}", "none")
                         .replace("{dataset}", "none")
                         .replace("{transaction}", "none.bWFpbg")

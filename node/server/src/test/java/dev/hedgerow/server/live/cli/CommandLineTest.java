@@ -369,11 +369,17 @@ final class CommandLineTest {
                 check add b total `MATCH (t:Town) RETURN count(t)` --watch
                 branch create b work
                 query b@work `CREATE (:Town {code: 'B'})` => (?<work>co_\\w+)
-                review open b work --into stage => (?<review>rv_\\w+)
-                review return b %review --message again
+                review open b work --into stage => review (?<review>\\d+)
+                review return b %review --message again --if-from %work
+                review open b work --into stage --title Renamed --message Done => Updated review
+                review redact b %review 2
+                review show b %review --since-last-review => : Renamed.*redacted by.*> Done.*No row has changed
+                review changes b %review --since-last-review
+                review feedback b => no unanswered
+                review update b %review => exit .*already has all
                 review close b %review --message no
                 review list b --all => closed
-                review open b work => (?<review>rv_\\w+)
+                review open b work => review (?<review>\\d+)
                 review merge b %review --if-from %work --message reviewed
                 review undo b %review
                 stored add b put `CREATE (:Town {code: $code})` --mutation --parameter code=Z
@@ -460,9 +466,10 @@ final class CommandLineTest {
                 branch create desk agent/a --ttl 1h
                 branch list desk => agent/a .*, or with its merge
                 query desk@agent/a `CREATE (:Fact {text: 'bad', n: 1})-[:ABOUT]->(:Fact {text: 'good'})`
-                review open desk agent/a => (?<rv>rv_\\w+).*It waits for a person. Rows changed by it: 3
+                review open desk agent/a => review (?<rv>\\d+).*It waits for a person. Rows changed by it: 3
                 review show desk %rv => (?<bad>\\w+)  \\+ Fact "bad".*(?<good>\\w{12})  \\+ Fact "good".*--if-from (?<seen>\\w+)
                 review changes desk %rv %bad => \\+ n: 1.*-ABOUT->
+                review comment desk %rv --change %bad --if-from %seen --message Why?
                 review changes desk %rv --label ABOUT => \\A[^~]*"bad"
                 review leave-out desk %rv %good --if-from %seen => exit .*-ABOUT->.*--with-dependents
                 review leave-out desk %rv %bad --if-from %seen --reason wrong => Left out 2 rows.*--if-from (?<rest>\\w+)

@@ -706,7 +706,7 @@ final class FeatureModelTest {
         JsonNode recalled = tool.apply("recall", Map.of("limit", 100));
         assertThat(recalled.get("facts").findValuesAsString("text"))
                 .containsExactlyInAnyOrderElementsOf(facts);
-        assertThat(recalled.get("notices").findValuesAsString("reason")).containsExactly("untrue");
+        assertThat(recalled.get("notices").findValuesAsString("text")).containsExactly("untrue");
     }
 
     /**

@@ -292,12 +292,20 @@ class IdempotencyTest {
         String one = towns + "/reviews/" + first;
         String other = towns + "/reviews/" + second;
         String review = graph + "/reviews/{review}";
+        for (String action : List.of("/return", "/comments")) {
+            put(
+                    writes,
+                    review + action,
+                    one + action,
+                    Map.of("message", "a"),
+                    Map.of("message", "b"));
+        }
         put(
                 writes,
-                review + "/return",
-                one + "/return",
-                Map.of("message", "a"),
-                Map.of("message", "b"));
+                review + "/redact",
+                one + "/redact",
+                Map.of("comment", 2),
+                Map.of("comment", 3));
         var decision = Map.of("conflict", "A", "digest", "x", "take", "ours");
         put(
                 writes,
@@ -333,9 +341,29 @@ class IdempotencyTest {
                 new Write(towns + "/gq/store", Requests.GQ, towns + "/gq/store", another));
     }
 
+    /** The path that adds the newer fact of an agent to its review. */
+    private String update(String agent) {
+        String token =
+                server.post(
+                                "/v1/tokens",
+                                Map.of("name", agent, "right", "write", "branches", "agent/"))
+                        .text("token");
+        String remember = "/v1/graphs/memory/memory/remember";
+        String id =
+                server.ask(token, "POST", remember, Requests.fact("Anna swims."))
+                        .json()
+                        .at("/proposal/review")
+                        .asString();
+        server.ask(token, "POST", remember, Requests.fact("Anna rows."));
+        return "/v1/graphs/memory/reviews/%s/update".formatted(id);
+    }
+
     private void memory(Map<String, Write> writes, String route) {
         String memory = "/v1/graphs/memory/memory";
         server.post("/v1/graphs", Map.of("name", "memory"));
+        writes.put(
+                "POST /v1/graphs/{graph}/reviews/{review}/update",
+                new Write(update("swift"), "", update("stork"), ""));
         put(
                 writes,
                 route + "/remember",

@@ -361,6 +361,11 @@ class OpenapiLiveTest {
             String id = recorded("openReview", server.post(graph + "/reviews", request)).text("id");
             String review = graph + "/reviews/" + id;
             recorded("returnReview", server.post(review + "/return", Map.of("message", "why?")));
+            recorded(
+                    "commentOnReview",
+                    ok(server.post(review + "/comments", Map.of("message", "so"))));
+            recorded("redactComment", ok(server.post(review + "/redact", Map.of("comment", 3))));
+            recorded("checkMerge", ok(server.get(graph + "/merge/checks?from=try")));
             recorded("listReviews", server.get(graph + "/reviews?state=returned"));
             recorded("showReview", server.get(review));
             recorded("listReviewChanges", server.get(review + "/changes"));
@@ -430,9 +435,14 @@ class OpenapiLiveTest {
                     (action, body) -> ok(server.ask(agent, "POST", memory + "/" + action, body));
             recorded("remember", post.apply("remember", Requests.fact("Anna likes tea.")));
             String review = recorded("propose", post.apply("propose", Map.of())).text("review");
+            var _ = post.apply("remember", Requests.fact("Anna keeps bees."));
+            recorded(
+                    "updateReview",
+                    ok(server.post(graph + "/reviews/" + review + "/update", null)));
             // the next answer has a notice
             ok(server.post(graph + "/reviews/" + review + "/return", Map.of("message", "Which?")));
             recorded("recall", post.apply("recall", Map.of("query", "tea")));
+            recorded("showFeedback", ok(server.ask(agent, "GET", graph + "/feedback", null)));
             recorded("brief", ok(server.ask(agent, "GET", memory + "/brief", null)));
             recorded("forget", post.apply("forget", Map.of("entities", List.of("Anna"))));
         }

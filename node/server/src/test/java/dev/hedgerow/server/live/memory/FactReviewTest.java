@@ -267,7 +267,7 @@ final class FactReviewTest extends MemoryFixture {
         String review = robin.propose();
         robin.remember("Five.", "Later");
         ok(memory.read(review).leaveOut("One.", false));
-        assertThat(memory.get("/reviews/" + review).at("/leftOut/0/changes").toString())
+        assertThat(memory.get("/reviews/" + review).at("/timeline/1/changes").toString())
                 .isEqualTo("[\"+ \\\"One.\\\"\"]");
         assertThat(robin.recall(Map.of("about", List.of("Shared")))).containsExactly("Two.");
         ok(memory.read(review).leaveOut("Two.", false));

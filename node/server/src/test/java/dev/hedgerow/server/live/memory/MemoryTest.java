@@ -316,9 +316,10 @@ final class MemoryTest extends MemoryFixture {
         assertThat(Agent.texts(recalled)).containsExactly("Anna keeps bees.");
         assertThat(recalled.at("/notices/0").asString())
                 .contains("rejected", "She does not", "Anna lives in Oslo.");
-        assertThat(robin.call("recall", Map.of()).has("notices")).isFalse();
+        assertThat(robin.call("recall", Map.of()).get("notices")).hasSize(1);
         assertThat(memory.read(robin.propose()).facts("insert"))
                 .containsExactly("Anna keeps bees.");
+        assertThat(robin.call("recall", Map.of()).has("notices")).isFalse();
     }
 
     @Test

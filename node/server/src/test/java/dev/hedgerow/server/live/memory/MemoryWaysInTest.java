@@ -334,7 +334,7 @@ final class MemoryWaysInTest {
         assertThat(run(server.token(), line)).contains("add --yes to add 7 facts");
         String review =
                 run(server.token(), line + " --yes")
-                        .replaceAll("(?s).*Added 7 facts.*(rv_\\w+).*", "$1");
+                        .replaceAll("(?s).*Added 7 facts.*review show \\w+ (\\d+).*", "$1");
         assertThat(memory.main()).isEmpty();
         ok(memory.read(review).merge());
 

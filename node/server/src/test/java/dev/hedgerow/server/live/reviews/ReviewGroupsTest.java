@@ -475,7 +475,7 @@ final class ReviewGroupsTest {
         ok(server.ask(mia, "POST", graph + review + "/merge", Map.of("ifFrom", rest)));
 
         assertThat(state("main")).containsOnlyKeys("good");
-        assertThat(get(review).at("/leftOut/0").toString()).contains("mia", "It is wrong", "bad");
+        assertThat(get(review).at("/timeline/1").toString()).contains("mia", "It is wrong", "bad");
     }
 
     @ParameterizedTest

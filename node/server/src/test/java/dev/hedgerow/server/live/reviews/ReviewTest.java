@@ -325,7 +325,7 @@ class ReviewTest {
         assertThat(server.post(review + "/close", reason).text("state")).isEqualTo("closed");
 
         JsonNode read = server.ask(agent, "GET", review, null).json();
-        assertThat(read.get("reason").asString()).isEqualTo("c belongs to b");
+        assertThat(read.at("/timeline/1/text").asString()).isEqualTo("c belongs to b");
         assertThat(server.post(review + "/merge", Map.of()).code()).isEqualTo("wrong_state");
     }
 
@@ -369,7 +369,7 @@ class ReviewTest {
                 .isEqualTo("forbidden");
         assertThat(server.post(review + "/return", message).text("state")).isEqualTo("returned");
         JsonNode read = server.ask(agent, "GET", review, null).json();
-        assertThat(read.at("/returned/message").asString()).isEqualTo("c does not exist");
+        assertThat(read.at("/timeline/1/text").asString()).isEqualTo("c does not exist");
 
         assertThat(open()).isEqualTo(review);
         assertThat(server.get(TOWNS + "/reviews?state=open").json().get("reviews")).hasSize(1);

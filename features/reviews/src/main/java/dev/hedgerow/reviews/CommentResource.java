@@ -1,0 +1,315 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.Principal;
+import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.event.Events;
+import dev.hedgerow.core.route.Call;
+import dev.hedgerow.core.route.Parameters;
+import dev.hedgerow.core.route.Route;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ReviewEvent.Kind;
+import dev.hedgerow.reviews.ReviewEvent.Version;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What people say about a review: comments, requests for changes, redactions, unanswered feedback.
+ */
+record CommentResource(Core core, Events events, ReviewResource reviews, ReviewChanges changes) {
+    private static final String COMMENT = "comment on a review";
+    private static final String RETURN = "return a review";
+    private static final String REDACT = "redact a comment";
+
+    /** Of the group that a comment refers to. */
+    private static final int LINES_MAX = 3;
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(ReviewEndpoints.COMMENT_ON_REVIEW, this::comment)
+                        .needs(Privilege.READ, COMMENT)
+                        .auditedByItself(),
+                Route.of(ReviewEndpoints.RETURN_REVIEW, this::giveBack)
+                        .needs(Privilege.APPROVE, RETURN)
+                        .auditedByItself(),
+                Route.of(ReviewEndpoints.REDACT_COMMENT, this::redact)
+                        .needs(Privilege.ADMINISTER, REDACT)
+                        .auditedByItself(),
+                Route.of(ReviewEndpoints.SHOW_FEEDBACK, this::feedback));
+    }
+
+    /** Why the caller may not comment; empty for an author and for those who may decide. */
+    static Optional<String> objection(Principal principal, Graph graph, StoredReview review) {
+        return review.isBy(principal.actor()) || MergeRules.mayDecide(principal, graph, review)
+                ? Optional.empty()
+                : Optional.of(
+                        "%s may not comment on review %s: only its author and those who may merge into %s can"
+                                .formatted(principal.actor(), review.id(), review.into()));
+    }
+
+    private Review comment(Call call, ReviewEndpoints.CommentRequest request) {
+        Principal principal = call.principal();
+        core.authorizer().checkChanges(principal, COMMENT);
+        core.authorizer().checkStorage(principal);
+        Graph graph = core.authorizer().graph(principal, Privilege.READ, COMMENT, request.graph());
+        StoredReview review = reviews.find(graph, request.review());
+        objection(principal, graph, review)
+                .ifPresent(reason -> {
+                    throw HedgerowException.of(Failure.FORBIDDEN, reason);
+                });
+        Review.Comment body = request.body();
+        String act = "%s %s %s %s".formatted(COMMENT, graph.id(), review.id(), body);
+        // The change that a repeated request names can be gone.
+        if (core.once().of(graph.id()).previousResult(principal, call.key(), act).isEmpty()) {
+            ReviewEvent plain =
+                    event(principal, graph, review, Kind.COMMENT, body.message(), body.ifFrom());
+            ReviewEvent event =
+                    body.change()
+                            .map(id -> about(principal, graph, review, plain, id))
+                            .orElseGet(() -> aboutAll(principal, graph, review, plain));
+            var _ =
+                    core.once()
+                            .of(graph.id())
+                            .execute(
+                                    call,
+                                    act,
+                                    tx -> {
+                                        ReviewStore.put(
+                                                tx,
+                                                events,
+                                                graph,
+                                                ReviewStore.find(tx, graph.id(), review.id())
+                                                        .orElseThrow(),
+                                                event);
+                                        new Inbox(graph.id(), principal.actor())
+                                                .answer(
+                                                        tx,
+                                                        item -> item.review().equals(review.id()));
+                                        new ReviewAudit(core)
+                                                .changed(
+                                                        tx, principal, COMMENT, graph, review.id());
+                                        return review.id();
+                                    });
+        }
+        return reviews.withoutEffect(principal, graph, review.id());
+    }
+
+    private Review giveBack(Call call, ReviewEndpoints.ReturnReviewRequest request) {
+        Principal principal = call.principal();
+        Graph graph =
+                core.authorizer().graph(principal, Privilege.APPROVE, RETURN, request.graph());
+        StoredReview review = reviews.find(graph, request.review());
+        Review.ReturnReview body = request.body();
+        ReviewEvent event =
+                aboutAll(
+                        principal,
+                        graph,
+                        review,
+                        event(
+                                principal,
+                                graph,
+                                review,
+                                Kind.CHANGES_REQUESTED,
+                                body.message(),
+                                body.ifFrom()));
+        return reviews.change(
+                call,
+                request.graph(),
+                review.id(),
+                RETURN,
+                body.toString(),
+                (tx, now) -> {
+                    ReviewNotes.putApprovals(tx, graph.id(), review.id(), List.of());
+                    return new ReviewResource.Update(
+                            now.review().in(StoredReview.State.RETURNED, Optional.empty()), event);
+                });
+    }
+
+    private ReviewEvent event(
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            Kind kind,
+            String message,
+            Optional<String> seen) {
+        if (message.isBlank()) {
+            throw Call.invalid("The message must not be empty");
+        }
+        ReviewResource.limit("message", message, ReviewResource.MESSAGE_MAX);
+        ReviewEvent event =
+                reviews.event(kind, principal)
+                        .withText(message)
+                        .byReviewer(MergeRules.mayDecide(principal, graph, review));
+        return review.state().isOpen()
+                ? event.withSeen(seen(principal, graph, review, seen.map(Parameters::commit)))
+                : event;
+    }
+
+    /**
+     * Without a commit, the caller has read only what is proven. Taking the head would hide from
+     * their next round whatever was committed while they were writing.
+     */
+    private Version seen(
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            Optional<CommitTimestamp> commit) {
+        try (var now = core.store().snapshot()) {
+            var timeline = Timeline.of(graph, review);
+            Version opened = timeline.find(now, 1).flatMap(ReviewEvent::seen).orElseThrow();
+            if (commit.isEmpty()) {
+                return timeline.lastReview(now, principal.actor())
+                        .flatMap(ReviewEvent::seen)
+                        .orElse(opened);
+            }
+            if (!graph.hasInLog(review.from(), commit.get())) {
+                throw Call.invalid(
+                        "'ifFrom' must be a commit of %s, got %s"
+                                .formatted(review.from(), commit.get()));
+            }
+            return new Version(commit.get(), graph.head(review.into()));
+        }
+    }
+
+    private ReviewEvent about(
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            ReviewEvent event,
+            String change) {
+        return changes.with(
+                principal,
+                graph,
+                review.id(),
+                Optional.empty(),
+                Optional.empty(),
+                (opened, _) -> {
+                    List<EntityKey> keys =
+                            opened.index().select(List.of(change)).stream()
+                                    .map(ReviewIndex.Row::key)
+                                    .toList();
+                    List<ReviewEvent.Line> lines =
+                            RowReverts.describe(
+                                    core,
+                                    reviews.interpreter(),
+                                    graph,
+                                    keys.stream(),
+                                    opened.target(),
+                                    opened.source());
+                    return event.about(change)
+                            .withChanges(keys.size(), lines.stream().limit(LINES_MAX).toList())
+                            .withScopes(
+                                    RowReverts.scopes(
+                                            reviews.interpreter(),
+                                            review,
+                                            keys,
+                                            opened.target(),
+                                            opened.source()));
+                });
+    }
+
+    private ReviewEvent aboutAll(
+            Principal principal, Graph graph, StoredReview review, ReviewEvent event) {
+        if (!review.isStanding() || !event.isByReviewer()) {
+            return event;
+        }
+        if (!review.state().isOpen()) {
+            return event.withScopes(
+                    review.end().flatMap(StoredReview.End::commit).isEmpty()
+                            ? reviews.read(now ->
+                                    Timeline.of(graph, review).last(now).orElseThrow().scopes())
+                            : changes.with(
+                                    principal,
+                                    graph,
+                                    review.id(),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    (opened, _) ->
+                                            RowReverts.scopes(
+                                                    reviews.interpreter(),
+                                                    review,
+                                                    opened.index().rows().orElse(List.of()).stream()
+                                                            .map(ReviewIndex.Row::key)
+                                                            .toList(),
+                                                    opened.target(),
+                                                    opened.source())));
+        }
+        try (GraphView target = graph.view(new ViewAddress.Head(review.into()));
+                GraphView source = graph.view(new ViewAddress.AtCommit(review.commit()))) {
+            return event.withScopes(
+                    core.preview(
+                            principal,
+                            graph,
+                            () ->
+                                    RowReverts.scopes(
+                                            reviews.interpreter(),
+                                            review,
+                                            graph.changedBySource(review.merge(Map.of())),
+                                            target,
+                                            source)));
+        }
+    }
+
+    private Review redact(Call call, ReviewEndpoints.RedactRequest request) {
+        Principal principal = call.principal();
+        Graph graph =
+                core.authorizer().graph(principal, Privilege.ADMINISTER, REDACT, request.graph());
+        var _ = core.authorizer().checkAllBranches(principal, REDACT, graph.entry());
+        String id = reviews.find(graph, request.review()).id();
+        int comment = request.body().comment();
+        var _ =
+                core.once()
+                        .of(graph.id())
+                        .execute(
+                                call,
+                                "%s %s %s %d".formatted(REDACT, graph.id(), id, comment),
+                                tx -> {
+                                    var timeline = new Timeline(graph.id(), id);
+                                    ReviewEvent event =
+                                            timeline.find(tx, comment)
+                                                    .filter(each -> each.text().isPresent())
+                                                    .orElseThrow(() ->
+                                                            HedgerowException.of(
+                                                                    Failure.NOT_FOUND,
+                                                                    "Review %s has no comment %d, or it is already redacted: see 'hedgerow review show'"
+                                                                            .formatted(
+                                                                                    id, comment)));
+                                    timeline.put(tx, event.redactedBy(principal.actor()));
+                                    // Open pages watch the row of the review.
+                                    ReviewStore.put(
+                                            tx,
+                                            events,
+                                            graph,
+                                            ReviewStore.find(tx, graph.id(), id).orElseThrow());
+                                    new ReviewAudit(core)
+                                            .write(tx, principal, REDACT, graph, id, comment);
+                                    return id;
+                                });
+        return reviews.withoutEffect(principal, graph, id);
+    }
+
+    private Review.Feedback feedback(Call call, OfGraph request) {
+        Graph graph =
+                core.authorizer()
+                        .graph(
+                                call.principal(),
+                                Privilege.READ,
+                                ReviewResource.READ,
+                                request.graph());
+        var inbox = new Inbox(graph.id(), call.principal().actor());
+        return reviews.read(now ->
+                new Review.Feedback(
+                        inbox.view(now, inbox.shown(now, _ -> true), _ -> true),
+                        inbox.items(now).size()));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Review;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The feedback that an author has not answered. Its rows refer to events, so that redactions and
+ * erasures need not know them.
+ *
+ * <pre>
+ * 'feedback' graph author review event  branch, whether it asks for an answer, unanswered scopes
+ * </pre>
+ */
+record Inbox(GraphId graph, String author) {
+    private static final Subspace SERVICE = new Subspace(20, "service");
+    static final String ROWS = "feedback";
+
+    /** Further feedback displaces the oldest, which stays in its timeline. */
+    private static final int ITEMS_MAX = 200;
+
+    /** Of one response. The others follow once these are answered. */
+    private static final int SHOWN_MAX = 20;
+
+    /**
+     * @param isRequest whether an open review waits for the answer; else it reports a decision
+     */
+    record Item(String review, int event, String branch, boolean isRequest, List<String> scopes) {
+        boolean concerns(Predicate<String> isVisible) {
+            return scopes.stream().anyMatch(isVisible);
+        }
+    }
+
+    private Key key(Item item) {
+        return SERVICE.key(
+                ROWS, graph.value(), author, Long.parseLong(item.review()), item.event());
+    }
+
+    static Item decode(Reader.Entry row) {
+        Tuple key = row.key().tuple();
+        var fields = NamedFields.of(row.tuple());
+        return new Item(
+                Long.toString(key.number(3)),
+                (int) key.number(4),
+                fields.string("branch"),
+                fields.get("isRequest", Boolean.class),
+                fields.strings("scopes"));
+    }
+
+    private void put(Transaction tx, Item item, List<String> scopes) {
+        if (scopes.isEmpty()) {
+            tx.delete(key(item));
+        } else {
+            NamedFields.NONE
+                    .with("branch", item.branch())
+                    .with("isRequest", item.isRequest())
+                    .with("scopes", scopes)
+                    .put(tx, SERVICE, key(item));
+        }
+    }
+
+    /** Ordered by review and event. */
+    List<Item> items(Reader reader) {
+        return reader
+                .scan(
+                        KeyRange.below(SERVICE, Tuple.of(ROWS, graph.value(), author)),
+                        ITEMS_MAX,
+                        Reader.Direction.ASCENDING)
+                .stream()
+                .map(Inbox::decode)
+                .toList();
+    }
+
+    void add(Transaction tx, StoredReview review, ReviewEvent event) {
+        List<Item> all = items(tx);
+        if (all.size() == ITEMS_MAX) {
+            tx.delete(
+                    key(
+                            all.stream()
+                                    .filter(item -> !item.isRequest())
+                                    .findFirst()
+                                    .orElse(all.getFirst())));
+        }
+        boolean isRequest = review.state().isOpen() && event.kind() != ReviewEvent.Kind.LEFT_OUT;
+        put(
+                tx,
+                new Item(review.id(), event.id(), review.from(), isRequest, event.scopes()),
+                event.scopes());
+    }
+
+    /** The items for one response: requests before reports, and then the oldest first. */
+    List<Item> shown(Reader reader, Predicate<Item> matches) {
+        return items(reader).stream()
+                .filter(matches)
+                .sorted(Comparator.comparing(item -> !item.isRequest()))
+                .limit(SHOWN_MAX)
+                .toList();
+    }
+
+    List<Review.Event> view(Reader reader, List<Item> items, Predicate<String> isVisible) {
+        return items.stream()
+                .flatMap(item ->
+                        new Timeline(graph, item.review())
+                                        .find(reader, item.event())
+                                        .map(event -> event.view(item.review(), isVisible))
+                                        .stream())
+                .toList();
+    }
+
+    void answer(Transaction tx, Predicate<Item> matches) {
+        answer(tx, matches, _ -> true);
+    }
+
+    /** Marks items as answered in some scopes. The other scopes still get them. */
+    void answer(Transaction tx, Predicate<Item> matches, Predicate<String> inScope) {
+        items(tx).stream()
+                .filter(matches)
+                .forEach(item ->
+                        put(tx, item, item.scopes().stream().filter(inScope.negate()).toList()));
+    }
+}

@@ -1,0 +1,136 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.change.ChangedRow;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.Node;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.reviews.ReviewChanges.Opened;
+import dev.hedgerow.reviews.ReviewIndex.Row;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Reader;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The difference between the results of two versions of a review, like {@code git range-diff}.
+ *
+ * <p>A diff of the two commits would not do. It has all that the branch has merged from its target,
+ * and lacks a row that has entered the review only because the merge base has moved.
+ */
+final class Interdiff {
+    private Interdiff() {}
+
+    /** The merge that a reviewer had read at an event. Only their own decisions count as read. */
+    static MergeRequest seenAt(Reader reader, Graph graph, StoredReview review, ReviewEvent event) {
+        var decisions = ReviewStore.decisions(reader, graph.id(), review.id());
+        decisions
+                .values()
+                .removeIf(each ->
+                        !each.actor().equals(event.actor()) || each.at().isAfter(event.at()));
+        Set<EntityKey> skipped =
+                Timeline.of(graph, review)
+                        .events(reader)
+                        .limit(event.id())
+                        .filter(each -> each.commit().equals(event.commit()))
+                        .flatMap(each -> each.skipped().stream())
+                        .collect(Collectors.toSet());
+        return review.merge(decisions)
+                .part(Optional.of(new MergeRequest.Part(event.commit().orElseThrow(), skipped)));
+    }
+
+    /**
+     * Visits each row that the two merges leave in different states.
+     *
+     * @throws HedgerowException LIMIT_EXCEEDED; WRONG_STATE if the rows have different types
+     */
+    static void visit(Opened old, Opened now, MergePreview.Visitor visitor) {
+        if (!Schemas.compare(old.index().preview().schema(), now.index().preview().schema())
+                .stream()
+                .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "Cannot show only the changes since then: types or properties have changed. Read the whole review");
+        }
+        var earlier = new LinkedHashMap<EntityKey, Row>();
+        rows(old).forEach(row -> earlier.put(row.key(), row));
+        for (Row row : rows(now)) {
+            ChangedRow change = row.read(now.target(), now.source());
+            Row seen = earlier.remove(row.key());
+            if (seen == null) {
+                visitor.visit(row.position(), change.change(), row.bytes());
+                continue;
+            }
+            ChangedRow before = seen.read(old.target(), old.source());
+            Optional<Change> difference = between(before.change(), change.change());
+            // With the same result, the merge can still overwrite something else than it did.
+            (difference.isEmpty() && !before.before().equals(change.before())
+                            ? Optional.of(change.change())
+                            : difference)
+                    .ifPresent(each ->
+                            visitor.visit(row.position(), each, row.bytes() + seen.bytes()));
+        }
+        for (Row dropped : earlier.values()) {
+            Change before = dropped.read(old.target(), old.source()).change();
+            between(
+                            before,
+                            ReviewIndex.between(dropped.key(), now.target(), now.target())
+                                    .orElse(null))
+                    .ifPresent(each ->
+                            visitor.visit(
+                                    dropped.position(), each, dropped.bytes() + each.heapBytes()));
+        }
+    }
+
+    private static List<Row> rows(Opened version) {
+        return version.index()
+                .rows()
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.LIMIT_EXCEEDED,
+                                "Cannot show only the changes since then: the review has too many rows. Compare its commits with 'hedgerow diff'"));
+    }
+
+    /**
+     * The change from the result of one change to that of another, or to nothing; empty if they are
+     * equal.
+     */
+    private static Optional<Change> between(Change first, @Nullable Change second) {
+        ResourceAccount.current().checkpoint();
+        Optional<Change> change =
+                switch (first) {
+                    case Change.OfNode node -> {
+                        Optional<Node> after =
+                                second instanceof Change.OfNode other
+                                        ? other.after()
+                                        : Optional.empty();
+                        yield ReviewIndex.kind(node.after(), after)
+                                .map(kind ->
+                                        new Change.OfNode(kind, node.key(), node.after(), after));
+                    }
+                    case Change.OfEdge edge -> {
+                        Optional<Edge> after =
+                                second instanceof Change.OfEdge other
+                                        ? other.after()
+                                        : Optional.empty();
+                        yield ReviewIndex.kind(edge.after(), after)
+                                .map(kind ->
+                                        new Change.OfEdge(kind, edge.key(), edge.after(), after));
+                    }
+                };
+        return change.map(ChangedRow::of)
+                .filter(row -> !row.before().equals(row.after()))
+                .map(ChangedRow::change);
+    }
+}
