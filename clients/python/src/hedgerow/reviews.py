@@ -76,7 +76,14 @@ class Reviews:
         """A review, with what its merge would do now."""
         return build(Review, self._transport.json(Call("GET", self._path(_id(review)))))
 
-    def changes(self, review: Review | int | str, *, group: str | None = None, limit: int = 100, since_last_review: bool = False) -> Diff:
+    def changes(
+        self,
+        review: Review | int | str,
+        *,
+        group: str | None = None,
+        limit: int = 100,
+        since_last_review: bool = False,
+    ) -> Diff:
         """The rows that the merge would change, or those of a group, with all their values."""
         query = {"limit": limit} | ({"group": group} if group else {}) | _target(review)
         query |= self._since(review) if since_last_review else {}
@@ -84,7 +91,13 @@ class Reviews:
         return build(Diff, self._transport.json(call))
 
     def groups(
-        self, review: Review | int | str, *, limit: int = 100, after: str | None = None, since_last_review: bool = False) -> ChangeGroups:
+        self,
+        review: Review | int | str,
+        *,
+        limit: int = 100,
+        after: str | None = None,
+        since_last_review: bool = False,
+    ) -> ChangeGroups:
         """What the merge would change, to read or to print.
 
         With ``since_last_review``, only what differs from the version that you last approved,
@@ -177,12 +190,21 @@ class Reviews:
         body = {"ifFrom": effect.from_commit, "ifDecisions": effect.decisions} if effect else {}
         return self._send("POST", self._path(_id(review), "approve"), body, key)
 
-    def give_back(self, review: Review | int | str, message: str, *, key: str | None = None) -> Review:
+    def give_back(
+        self, review: Review | int | str, message: str, *, key: str | None = None
+    ) -> Review:
         """Returns a review to its author, with a message that says what to change."""
         body = {"message": message} | _seen(review)
         return self._send("POST", self._path(_id(review), "return"), body, key)
 
-    def comment(self, review: Review | int | str, message: str, *, change: str | None = None, key: str | None = None) -> Review:
+    def comment(
+        self,
+        review: Review | int | str,
+        message: str,
+        *,
+        change: str | None = None,
+        key: str | None = None,
+    ) -> Review:
         """Comments on a review, or on the group or row with the id ``change``."""
         body = {"message": message} | ({"change": change} if change else {}) | _seen(review)
         return self._send("POST", self._path(_id(review), "comments"), body, key)
@@ -200,7 +222,9 @@ class Reviews:
         found = self._transport.json(Call("GET", path("graphs", self._graph, "feedback")))
         return tuple(build(ReviewEvent, each) for each in found["events"])
 
-    def close(self, review: Review | int | str, reason: str = "", *, key: str | None = None) -> Review:
+    def close(
+        self, review: Review | int | str, reason: str = "", *, key: str | None = None
+    ) -> Review:
         """Ends a review without a merge.
 
         The review of a memory is rejected: the rows that the given `Review` has leave the agent's

@@ -63,7 +63,7 @@ public interface ReviewEndpoints {
             String review,
             Optional<String> group,
             Optional<String> intoCommit,
-            Optional<Integer> since,
+            Optional<String> since,
             RowEndpoints.Selection selection) {}
 
     /**
@@ -90,7 +90,7 @@ public interface ReviewEndpoints {
             String review,
             Optional<String> label,
             Optional<String> intoCommit,
-            Optional<Integer> since,
+            Optional<String> since,
             PageRequest page) {}
 
     /**

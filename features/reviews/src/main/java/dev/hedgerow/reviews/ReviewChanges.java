@@ -299,7 +299,7 @@ final class ReviewChanges {
             Graph graph,
             String id,
             Optional<String> into,
-            Optional<Integer> since,
+            Optional<String> since,
             BiFunction<Opened, MergeRequest, T> work) {
         StoredReview review = reviews.find(graph, id);
         if (since.isPresent()) {
@@ -308,7 +308,7 @@ final class ReviewChanges {
                     graph,
                     review.requireOpen(),
                     into.map(Parameters::commit),
-                    since.get(),
+                    Parameters.integer("since", since, 1, Integer.MAX_VALUE, 1),
                     work);
         }
         Optional<CommitTimestamp> merged = review.end().flatMap(StoredReview.End::commit);

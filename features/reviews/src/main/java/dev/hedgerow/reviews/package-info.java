@@ -2,10 +2,9 @@
  * Reviews, the counterpart of pull requests: their stored form, their merges, and the checks that
  * merges and promotions have to pass.
  *
- * <p>Key {@code (review, graph, id)} in subspace 20; the value is the tuple that {@code
- * ReviewStore.write} lists, with times in milliseconds and null for what is not known. An open or
- * returned review also has the key {@code (open-review, graph, from, into)} with its id, so that
- * two branches have at most one.
+ * <p>Key {@code (review, graph, id)} in subspace 20; the value has {@code NamedFields}. {@code
+ * Timeline} stores its events. An open or returned review also has the key {@code (open-review,
+ * graph, from, into)} with its id, so that two branches have at most one.
  *
  * <p>Key {@code (review-decision, graph, id, conflict)}; value {@code (digest of the conflict's
  * three values, choice, value or null, actor, time)}.

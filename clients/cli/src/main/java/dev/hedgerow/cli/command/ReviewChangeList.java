@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints the changes of a review, each after its id, and leaves some out. */
-record ReviewChangeList(Session session, String graph, String review, Optional<Integer> since) {
+record ReviewChangeList(Session session, String graph, String review, Optional<String> since) {
     private static final String INDENT = " ".repeat(16);
 
     ReviewChangeList(Session session, String graph, String review) {

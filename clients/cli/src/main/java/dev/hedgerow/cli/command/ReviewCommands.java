@@ -181,7 +181,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             throw UsageErrors.of(
                     "The JSON of a review has no changes: use 'review changes --since-last-review'");
         }
-        Optional<Integer> since = isSince ? lastReview(review) : Optional.empty();
+        Optional<String> since = isSince ? lastReview(review) : Optional.empty();
         if (session.json() || !isOpen(review)) {
             return session.answer(
                     review,
@@ -199,16 +199,16 @@ public final class ReviewCommands implements PlainCommand.Group {
         return 0;
     }
 
-    private static Optional<Integer> lastReview(Review review) {
+    private static Optional<String> lastReview(Review review) {
         if (review.lastReview().isEmpty()) {
             throw UsageErrors.of(
                     "--since-last-review needs an open review that you have reviewed before: read all of review %s without it"
                             .formatted(review.id()));
         }
-        return review.lastReview();
+        return review.lastReview().map(String::valueOf);
     }
 
-    private void printEffect(GraphClient graph, Review review, Optional<Integer> since) {
+    private void printEffect(GraphClient graph, Review review, Optional<String> since) {
         String id = review.id();
         // read after the effect, so the printed command is refused if they show anything newer
         Review.Effect effect =
@@ -252,7 +252,7 @@ public final class ReviewCommands implements PlainCommand.Group {
         printCommands(review, effect, conflicts, changes);
     }
 
-    private void printSince(Review review, Review.Effect effect, Optional<Integer> since) {
+    private void printSince(Review review, Review.Effect effect, Optional<String> since) {
         var changes = new ReviewChangeList(session, review.graph(), review.id(), since);
         ChangeView.Groups groups =
                 changes.first(Optional.of(effect.intoCommit()), review.standing());

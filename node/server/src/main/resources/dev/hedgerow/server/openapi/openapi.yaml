@@ -863,7 +863,7 @@ paths:
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: group, in: query, description: "Lists only the rows of the group, or the row, with this id", schema: {type: string}}
         - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
-        - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: integer}}
+        - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: string}}
         - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
         - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
@@ -881,7 +881,7 @@ paths:
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: label, in: query, description: "Lists only groups with rows of this entry of the summary", schema: {type: string}}
         - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
-        - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: integer}}
+        - {name: since, in: query, description: "The id of an event, such as the review's `lastReview`: lists only how the result differs from the one that its actor had read", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:

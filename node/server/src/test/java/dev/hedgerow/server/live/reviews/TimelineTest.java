@@ -149,9 +149,7 @@ final class TimelineTest {
                         graph.path() + "-loaded/dump",
                         ok(server.get(graph.path() + "/dump")).body()));
         done(server, server.post(graph.path() + "/backup", null));
-        done(
-                server,
-                server.post("/v1/restores", Map.of("graph", name, "name", name + "-restored")));
+        ok(server.post("/v1/restores", Map.of("graph", name, "name", name + "-restored")));
         for (String copy : List.of("", "-loaded", "-restored")) {
             graph = new LiveGraph(server, name + copy);
             assertThat(timeline())
@@ -278,7 +276,7 @@ final class TimelineTest {
                         "change",
                         get("/reviews/1/changes").at("/changes/0/view/id")));
         act("comments", Map.of("message", "Thanks"));
-        done(server, graph.post(admin, "/erase", Map.of("type", "Item", "key", List.of(1))));
+        done(server, graph.post(admin, "/erase", Map.of("type", "Item", "key", List.of("1"))));
 
         assertThat(timeline()).contains("comment [erased]", "comment Thanks");
         assertThat(
@@ -295,7 +293,7 @@ final class TimelineTest {
         open(true, create);
         act(action, Map.of(field, "Not sold here"));
         graph.protect();
-        ok(graph.post(admin, "/rules", Map.of("autoMerge", Map.of("main", Map.of("rows", 10)))));
+        ok(graph.post(admin, "/rules", Map.of("merges", Map.of("main", Map.of("rows", 10)))));
         for (int round = 0; round < 2; round++) {
             ok(graph.delete(agent, BRANCH));
             JsonNode again = graph.review(agent, graph.branch(agent, BRANCH, create)).json();
