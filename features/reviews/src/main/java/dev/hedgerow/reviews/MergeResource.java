@@ -543,7 +543,7 @@ final class MergeResource {
                                                             tx, principal, graph, review, effect)));
             MergeOutcome outcome = merge(principal, graph, ending, progress);
             if (outcome instanceof MergeOutcome.UpToDate) {
-                reviews.mergedWithoutCommit(principal, graph, review.id());
+                reviews.mergedWithoutCommit(principal, graph, review);
             }
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
                 endBranch(graph, request, effect.from(), outcome);

@@ -605,14 +605,17 @@ public final class ReviewResource {
         ReviewStore.merged(tx, events, graph, now, end);
     }
 
-    /** Ends a review whose target has all of it, unless it has ended otherwise. */
-    void mergedWithoutCommit(Principal principal, Graph graph, String id) {
+    /** Ends a review whose target has all of it, unless it has ended or got more rows. */
+    void mergedWithoutCommit(Principal principal, Graph graph, StoredReview seen) {
+        String id = seen.id();
         var end = new End(principal.actor(), now(), Optional.empty());
         var _ =
                 core.store()
                         .transact(tx -> {
                             ReviewStore.find(tx, graph.id(), id)
-                                    .filter(review -> review.state().isOpen())
+                                    .filter(review ->
+                                            review.state().isOpen()
+                                                    && review.part().equals(seen.part()))
                                     .ifPresent(review -> {
                                         audit.merged(
                                                 tx, principal, graph, id, List.of(), "no commit");

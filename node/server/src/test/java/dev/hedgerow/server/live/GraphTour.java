@@ -49,6 +49,7 @@ public final class GraphTour {
                         Map.of("number", 1, "cypher", "CREATE (:Town {code: 'T'})")));
         ok(server.post(transaction + "/commit", null));
         review = ok(server.post(SHOP + "/reviews", Map.of("from", "third"))).text("id");
+        ok(server.post(SHOP + "/reviews/" + review + "/comments", Map.of("message", "Why?")));
         ok(server.post(SHOP + "/tags", Map.of("name", "v1")));
         ok(server.post(SHOP + "/release", Map.of("action", "promote", "branch", "other")));
         ok(server.ask(server.token(), "PUT", SHOP + "/queries/one", Map.of("cypher", "RETURN 2")));
@@ -131,6 +132,7 @@ public final class GraphTour {
                         "/branches",
                         "/tags",
                         "/reviews",
+                        "/reviews/" + review,
                         "/queries",
                         "/schema",
                         "/export",

@@ -53,6 +53,7 @@ public final class Requests {
         bodies.put(graph + "/rules", Map.of("captions", Map.of("Town", "name")));
         bodies.put(review + "/close", "");
         bodies.put(review + "/undo", "");
+        bodies.put(review + "/update", "");
         bodies.put(review + "/comments", Map.of("message", "why?"));
         bodies.put(review + "/redact", Map.of("comment", 2));
         bodies.put(review + "/approve", Map.of());

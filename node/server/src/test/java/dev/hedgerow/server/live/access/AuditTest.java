@@ -14,6 +14,7 @@ import dev.hedgerow.operations.Origin;
 import dev.hedgerow.server.live.ForgedProvider;
 import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.server.live.Requests;
 import dev.hedgerow.server.rest.RestContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,6 +152,7 @@ final class AuditTest {
     void everyRouteThatAuditsItselfLeavesItsEntry() {
         ofAccess();
         ofReviews();
+        ofMemories();
         ofGraphs();
 
         assertThat(server.node().routes())
@@ -189,6 +191,19 @@ final class AuditTest {
                         .formatted(spare.issuer(), ForgedProvider.PUBLIC_URL);
         leaves("change the identity provider", "PUT /tenants/acme/oidc", settings);
         leaves("remove the identity provider", "DELETE /tenants/acme/oidc", "");
+    }
+
+    private void ofMemories() {
+        server.post("/v1/graphs", Map.of("name", "m"));
+        String agent =
+                server.post(
+                                "/v1/tokens",
+                                Map.of("name", "swift", "right", "write", "branches", "agent/"))
+                        .text("token");
+        for (String fact : List.of("Anna swims.", "Anna rows.")) {
+            server.ask(agent, "POST", "/v1/graphs/m/memory/remember", Requests.fact(fact));
+        }
+        leaves("add newer facts to a review", "POST /graphs/m/reviews/1/update", "");
     }
 
     private void ofReviews() {
@@ -346,14 +361,14 @@ final class AuditTest {
         admin(rules, "{'merges': {'main': null, 'other': null}}");
 
         assertThat(entries("&graph=" + graph))
-                .map(each -> each.replaceAll("(rv|co|gr)_\\w+", "$1"))
+                .map(each -> each.replaceAll("(co|gr)_\\w+", "$1"))
                 .containsExactly(
                         "|admin|create a graph|gr|done|",
                         "|admin|protect a branch|main|done|approvals 0, self-merge false",
                         "|admin|change the rules|lifetime of mia/|done|time to live none, delete on merge true",
                         "|admin|change the rules|merges into main|done|rows 5, deletions 0; in an hour rows 500, deletions 0; labels [Town]; updates nothing; attaches nothing",
-                        "mia|robin|open a review|rv|done|co",
-                        "|rule of main|merge a review automatically|rv|done|co",
+                        "mia|robin|open a review|1|done|co",
+                        "|rule of main|merge a review automatically|1|done|co",
                         "|expire-branches|delete a branch|mia/x|done|co, after its merge",
                         "|admin|change the rules|merges into main|done|removed");
     }
@@ -382,16 +397,16 @@ final class AuditTest {
         admin("POST %s/merge".formatted(review), "{'reason': 'urgent'}");
 
         assertThat(entries("&graph=checked"))
-                .map(each -> each.replaceAll("(rv|co)_\\w+", "$1"))
+                .map(each -> each.replaceAll("(co)_\\w+", "$1"))
                 .filteredOn(each -> each.matches(".*(refused|override|merge a).*"))
                 .containsExactlyInAnyOrder(
-                        "noor||approve a review|rv|refused|forbidden",
-                        "noor||merge a review|rv|refused|forbidden",
+                        "noor||approve a review|1|refused|forbidden",
+                        "noor||merge a review|1|refused|forbidden",
                         "olaf||merge||refused|",
-                        "|admin|merge a review|rv|refused|check_failed",
+                        "|admin|merge a review|1|refused|check_failed",
                         "|admin|merge|main|refused|check_failed",
-                        "|admin|override checks|rv|done|few",
-                        "|admin|merge a review|rv|done|co");
+                        "|admin|override checks|1|done|few",
+                        "|admin|merge a review|1|done|co");
     }
 
     @Test

@@ -86,7 +86,7 @@ class TokenScopeTest {
                         .replace("{key}", "AK00000000000000000000000000")
                         .replace("{node}", "in_00000000000000000000000000")
                         .replace("{action}", "DeleteTable");
-        String query = path.endsWith("/diff") ? "?from=main" : "";
+        String query = path.matches(".*/(diff|merge/checks)") ? "?from=main" : "";
         String name = route.method() + " " + route.path();
         assertThat(Set.of("POST", "PUT").contains(route.method()))
                 .as("%s has a body to send: add it to Requests", name)

@@ -200,7 +200,7 @@ final class CommandLineTest {
                 review show week %rv => (?<pin>\\w{12})  \\+ "The PIN.*"Daily." → "Slowly.*(?<seen>--if-from \\w+ --if-decisions \\w+)
                 review leave-out week %rv %pin %seen --erase => erases a fact.*--if-from (?<rest>\\w+)
                 review merge week %rv --if-from %rest
-                review show week %rv => merged by admin.*# Ben.*"In Rome."
+                review show week %rv => admin merged it.*# Ben.*"In Rome."
                 """
                         .replace("%rv", review));
     }
@@ -474,7 +474,7 @@ final class CommandLineTest {
                 review leave-out desk %rv %good --if-from %seen => exit .*-ABOUT->.*--with-dependents
                 review leave-out desk %rv %bad --if-from %seen --reason wrong => Left out 2 rows.*--if-from (?<rest>\\w+)
                 review merge desk %rv --if-from %rest
-                review show desk %rv => left out 2 rows: wrong.*merged by admin as co_.*\\+ Fact "good"
+                review show desk %rv => left out 2 rows\\s+> wrong.*admin merged it as co_.*\\+ Fact "good"
                 rule merge desk main --off => \\ARULE[^\\n]*\\nlifetime
                 graph delete desk --yes
                 """);

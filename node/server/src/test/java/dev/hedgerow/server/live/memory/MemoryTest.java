@@ -349,7 +349,7 @@ final class MemoryTest extends MemoryFixture {
                         .text("id");
         assertThat(server.ended(erasure).get("state").asString()).isEqualTo("succeeded");
         assertThat(memory.get("/reviews/" + review.id()) + " " + robin.call("recall", Map.of()))
-                .contains("has left changes out")
+                .contains("admin left out")
                 .doesNotContain("diabetes");
     }
 

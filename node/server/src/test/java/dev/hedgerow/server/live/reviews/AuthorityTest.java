@@ -535,7 +535,7 @@ final class AuthorityTest {
                                 "message",
                                 "Why")));
 
-        assertThat(review(robin, "agent/a", "main").get("message").asString()).isEqualTo("Why");
+        assertThat(review(robin, "agent/a", "main").get("title").asString()).isEqualTo("Why");
     }
 
     @Test
@@ -563,7 +563,7 @@ final class AuthorityTest {
                 var row =
                         now.get(
                                 new Subspace(20, "service")
-                                        .key("review", id, review.get("id").asString()));
+                                        .key("review", id, review.get("id").asLong()));
                 assertThat(row.orElseThrow().stamp()).hasToString(review.get("merged").asString());
             }
         }
