@@ -115,6 +115,23 @@ record Inbox(GraphId graph, String author) {
                 .toList();
     }
 
+    /** A request for changes ends with its review. A comment can be advice for later, and stays. */
+    void reviewEnded(Transaction tx, String review) {
+        for (Item item : items(tx)) {
+            if (item.isRequest() && item.review().equals(review)) {
+                boolean stays =
+                        new Timeline(graph, review)
+                                .find(tx, item.event())
+                                .filter(event -> event.kind() == ReviewEvent.Kind.COMMENT)
+                                .isPresent();
+                put(
+                        tx,
+                        new Item(review, item.event(), item.branch(), false, item.scopes()),
+                        stays ? item.scopes() : List.of());
+            }
+        }
+    }
+
     void answer(Transaction tx, Predicate<Item> matches) {
         answer(tx, matches, _ -> true);
     }

@@ -148,8 +148,7 @@ final class ReviewStore {
         announce(tx, events, graph, review);
         write(tx, graph, review);
         if (!review.state().isOpen()) {
-            new Inbox(graph, review.author())
-                    .answer(tx, item -> item.isRequest() && item.review().equals(review.id()));
+            new Inbox(graph, review.author()).reviewEnded(tx, review.id());
         }
         for (ReviewEvent event : added) {
             append(tx, events, graph, review, event);

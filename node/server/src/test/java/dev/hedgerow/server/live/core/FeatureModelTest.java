@@ -710,7 +710,8 @@ final class FeatureModelTest {
         JsonNode recalled = tool.apply("recall", Map.of("limit", 100));
         assertThat(recalled.get("facts").findValuesAsString("text"))
                 .containsExactlyInAnyOrderElementsOf(facts);
-        assertThat(recalled.get("notices").findValuesAsString("text")).containsExactly("untrue");
+        assertThat(recalled.get("notices").findValuesAsString("text"))
+                .containsExactly("untrue", "The rest is fine");
     }
 
     /**
