@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -44,6 +45,11 @@ final class TimelineTest {
         agent = agent("robin");
     }
 
+    @BeforeEach
+    void name() {
+        graph = new LiveGraph(server, "g" + serial++);
+    }
+
     @AfterAll
     void stop() {
         server.close();
@@ -57,7 +63,7 @@ final class TimelineTest {
 
     /** Opens review 1 of a new graph. */
     private void open(boolean isTyped, String cypher) {
-        graph = new LiveGraph(server, "g" + serial++);
+
         ok(
                 server.post(
                         "/v1/graphs",
