@@ -159,3 +159,29 @@ def test_branches_are_deleted_in_any_order_or_with_their_forks(shop: Graph) -> N
 
     assert shop.delete_branch_tree("try/a") == 3
     assert [each.name for each in shop.branches()] == ["main"]
+
+
+@pytest.mark.parametrize(
+    "schema", [None, "node P { k: I64 @key } edge R: P -> P @multi { w: I64 }"]
+)
+def test_blame_names_the_agent_whose_draft_was_merged(
+    db: hedgerow.Client, schema: str | None
+) -> None:
+    graph = db.create_graph("blame-typed" if schema else "blame-open", schema)
+    token = db.create_token("wren", "write", graphs=[graph.name], branches="agent/")
+    with (
+        hedgerow.connect(token=token.secret) as agent,
+        agent.graph(graph.name).branch(then="review") as draft,
+    ):
+        draft.query("CREATE (p:P {k: 1})-[:R {w: 1}]->(p)-[:R {w: 2}]->(p)")
+    assert draft.name.startswith("agent/draft/")
+    assert draft.review
+    graph.reviews.merge(draft.review)
+
+    node = graph.query("MATCH (p) RETURN p").scalar()
+    edge = graph.query("MATCH ()-[r {w: 2}]->() RETURN r").scalar()
+    origins = [*graph.blame(node), *graph.blame(edge)]
+    assert {(each.author, each.review) for each in origins} == {("wren", draft.review.id)}
+    assert (origins[-1].name, origins[-1].text) == ("w", "2")
+    assert "wren" in repr(graph.blame(edge))
+    assert "wren" in repr(graph.history(node))

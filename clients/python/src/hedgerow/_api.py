@@ -59,6 +59,7 @@ from .models import (
     StoredQuery,
     Tag,
     Token,
+    ValueOrigin,
     Violation,
 )
 from .operation import Operation, OperationError
@@ -154,6 +155,7 @@ __all__ = [
     "UnavailableError",
     "Upstream",
     "User",
+    "ValueOrigin",
     "Violation",
     "Webhook",
     "connect",

@@ -89,14 +89,25 @@ def commit_list(commits: Iterable[models.Commit]) -> list[models.Commit]:
 
 
 def _history_rows(commit: models.NodeChange) -> list[Sequence[Any]]:
-    head = commit.commit, _time(commit.at), commit.actor, commit.message
+    authors = ", ".join(dict.fromkeys(each.author or "(unknown)" for each in commit.blame))
+    head = commit.commit, _time(commit.at), authors, commit.actor, commit.message
     cells = [each._cells() for each in commit.changes] or [("", "", "")]
     return [(*head, op, node, Verbatim(details)) for op, node, details in cells]
 
 
 def history_list(commits: Iterable[models.NodeChange]) -> list[models.NodeChange]:
-    columns = "commit", "at", "actor", "message", "change", "node", "properties"
+    columns = "commit", "at", "author", "actor", "message", "change", "node", "properties"
     return Listing(commits, columns, _history_rows)
+
+
+def _blame_rows(origin: models.ValueOrigin) -> list[Sequence[Any]]:
+    name = {"entity": "(created)", "label": f":{origin.name}"}.get(origin.kind, origin.name)
+    head = name, Verbatim(origin.text or ""), origin.author or "(unknown)", origin.review or ""
+    return [(*head, origin.commit or "", _time(origin.at) if origin.at else "")]
+
+
+def blame_list(origins: Iterable[models.ValueOrigin]) -> list[models.ValueOrigin]:
+    return Listing(origins, ("field", "value", "author", "review", "commit", "at"), _blame_rows)
 
 
 def commit_repr(self: models.Commit) -> str:

@@ -10,7 +10,6 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from ._transport import new_key
 from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 
 if TYPE_CHECKING:
@@ -116,9 +115,10 @@ def drafted(
         )
     with unwinding():
         try:
-            created = graph.create_branch(name or f"draft/{new_key()[:12]}", of)
+            created = graph.create_branch(name or None, of)
         except ConflictError as error:
-            error.fix = f"leave the name out, or call delete_branch({name!r}) if it was left over"
+            if name:
+                error.fix = f"leave the name out, or call delete_branch({name!r}) if left over"
             raise
         draft = Draft(graph, created.name, created.commit)
         try:

@@ -34,6 +34,7 @@ from .models import (
     Schema,
     SchemaPlan,
     Tag,
+    ValueOrigin,
 )
 from .operation import Operation, await_written, operation_of
 from .result import Result, ResultStream
@@ -42,7 +43,7 @@ from .rules import Rules, lifetime_json
 from .search import SearchResult, search_result
 from .stored import StoredQueries, encode_parameters, gq_file
 from .transaction import Transaction, run_retrying
-from .values import Node, node_address
+from .values import Edge, Node, node_address
 
 if TYPE_CHECKING:
     import networkx
@@ -434,7 +435,7 @@ class Graph:
         so two branches can both turn 10 into 9: for that, use :meth:`run_transaction`.
 
         Args:
-            name: By default a random one below ``draft/``.
+            name: By default the server picks one that the caller may create.
             of: The branch where it begins, and into which it is merged.
             then: ``merge`` merges and deletes it, ``discard`` deletes it, ``review`` asks to merge.
             message: Of the merge or the review.
@@ -455,14 +456,17 @@ class Graph:
 
     def create_branch(
         self,
-        name: str,
+        name: str | None,
         at: View = "main",
         *,
         ttl: timedelta | None = None,
         delete_on_merge: bool = False,
         key: str | None = None,
     ) -> Branch:
-        """Creates a branch at a view. It ends ``ttl`` after its last commit, or with its merge."""
+        """Creates a branch at a view. It ends ``ttl`` after its last commit, or with its merge.
+
+        For the name ``None``, the server picks one that the caller may create.
+        """
         body = {"name": name, "from": view(at), "lifetime": lifetime_json(ttl, delete_on_merge)}
         return build(Branch, self._post("branches", body, key))
 
@@ -511,6 +515,25 @@ class Graph:
         address = self._path("nodes", *node_address(node, key), "history")
         found = pages(self._transport, address, "commits", limit, on=at)
         return _methods.history_list(build(NodeChange, each) for each in found)
+
+    def blame(
+        self, entity: Node | Edge | str, key: Any = None, *, at: View = "main"
+    ) -> list[ValueOrigin]:
+        """Who created a node or relationship, and who wrote each of its values.
+
+        Pass a node or an edge of a result, or the type and the key of a node.
+        """
+        query: dict[str, Any] = {"at": view(at)}
+        if not isinstance(entity, Edge):
+            query["type"], query["key"] = node_address(entity, key)
+        elif key is None:
+            query |= {"type": entity.type, "key": entity.id}
+            query["from"] = node_address("", entity.source)[1]
+            query["to"] = node_address("", entity.target)[1]
+        else:
+            raise TypeError("Pass an edge of a result without a key")
+        found = self._transport.json(Call("GET", self._path("blame"), query=query))
+        return _methods.blame_list(build(ValueOrigin, each) for each in found["values"])
 
     def tags(self) -> list[Tag]:
         """The tags, ordered by name."""

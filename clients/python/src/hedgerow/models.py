@@ -157,6 +157,29 @@ class Tag:
 
 
 @dataclass(frozen=True, slots=True)
+class ValueOrigin:
+    """Who wrote a value. The author, commit, time and message are absent if they are unknown."""
+
+    #: ``entity`` stands for the creation or deletion of the node or relationship
+    kind: Literal["entity", "label", "property"]
+    #: Of the label or property; empty for the entity
+    name: str
+    #: The value of a property in short, safe to print
+    text: str | None = None
+    #: The actor of the commit, or who entered the value to resolve a conflict
+    author: str | None = None
+    #: The commit that wrote the value. Its branch may have been deleted.
+    commit: str | None = None
+    at: datetime | None = None
+    #: The first line of its message, cut to 72 characters
+    message: str | None = None
+    #: The last merge that brought the value
+    merge: str | None = None
+    #: The last review that the value passed on its way
+    review: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class NodeChange:
     """A commit that changed a node."""
 
@@ -170,6 +193,11 @@ class NodeChange:
     changes: tuple[Change, ...]
     #: For a merge, up to 20 changes on other branches that it contains, newest first
     merged: tuple[NodeChange, ...]
+    #: Who wrote each part of the change; empty within ``merged``
+    blame: tuple[ValueOrigin, ...]
+    #: Who wrote all of the change, whereas the actor of a merge only merged it. Absent if several
+    #: did, if that is unknown, and within ``merged``.
+    author: str | None = None
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -500,7 +528,7 @@ class Fact:
     #: Its first 2,000 characters
     text: str
     at: datetime | None = None
-    #: Absent if that is the caller
+    #: Absent if that is the caller; ``(unknown)`` if blame finds none
     author: str | None = None
     scope: str | None = None
     when: str | None = None

@@ -16,6 +16,7 @@ import { NodeView } from "./views/node";
 
 const BranchesView = lazy(() => import("./versions/branches"));
 const DataView = lazy(() => import("./data/view"));
+const CommitView = lazy(() => import("./versions/commit"));
 const HistoryView = lazy(() => import("./versions/history"));
 const ImportView = lazy(() => import("./imports/view"));
 const OperateView = lazy(() => import("./operate/view"));
@@ -43,6 +44,8 @@ function View({ place }: { place: Place }) {
             return <OperateView place={place} />;
         case "graph":
             return <GraphView key={place.graph} graph={place.graph} />;
+        case "commit":
+            return <CommitView key={place.id} graph={place.graph} id={place.id} />;
         case "history":
             return <HistoryView key={place.graph} graph={place.graph} branch={place.at ?? "main"} />;
         case "reviews":
@@ -105,6 +108,7 @@ const titles: Record<Place["view"], string> = {
     schema: "Schema",
     node: "Node",
     history: "History",
+    commit: "Commit",
     reviews: "Reviews",
     review: "Review",
     unknown: "Not found",

@@ -44,7 +44,9 @@ function OpenReviews({ graph, current }: { graph: string; current: boolean }) {
 }
 
 const isAt = (place: Place, to: Place): boolean =>
-    to.view === place.view || (to.view === "tables" && place.view === "table");
+    to.view === place.view ||
+    (to.view === "tables" && place.view === "table") ||
+    (to.view === "history" && place.view === "commit");
 
 /** Where the side bar leads, for the open graph or for the whole database. */
 function Places({ place }: { place: Place }) {

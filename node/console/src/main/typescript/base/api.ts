@@ -156,6 +156,14 @@ export interface BeginTransaction {
     leaseMs?: number;
 }
 
+/** Who wrote each value of a node or relationship. */
+export interface Blame {
+    graph: string;
+    /** The commit that was read */
+    commit: string;
+    values: ValueOrigin[];
+}
+
 /** An operation for which another one waits. */
 export interface Blocker {
     id: string;
@@ -649,7 +657,8 @@ export interface CreateBackup {
 
 /** A request to create a branch. */
 export interface CreateBranch {
-    name: string;
+    /** Default: one that the caller may create, such as `draft/3f9c0a1b7d2e` after the branch prefix of its token */
+    name?: string;
     /** A view. Default: `main`. */
     from?: string;
     /** Default: that of its prefix in the rules of the graph, or none */
@@ -902,7 +911,7 @@ export interface Fact {
     /** Its first 2,000 characters */
     text: string;
     at?: string;
-    /** Absent if that is the caller */
+    /** Absent if that is the caller; `(unknown)` if blame finds none */
     author?: string;
     scope?: string;
     when?: string;
@@ -1698,6 +1707,10 @@ export interface NodeChange {
     merged: NodeChange[];
     /** Whether it contains more */
     mergedTruncated: boolean;
+    /** Who wrote all of the change, whereas the actor of a merge only merged it. Absent if several did, if that is unknown, and within `merged`. */
+    author?: string;
+    /** Who wrote each part of the change; empty within `merged` */
+    blame: ValueOrigin[];
 }
 
 /** A page of commits that changed one node, newest first, each with this change. */
@@ -3208,6 +3221,27 @@ export interface User {
 export interface UserPage {
     users: User[];
     next?: string;
+}
+
+/** Who wrote a value. The author, commit, time and message are absent if they are unknown. */
+export interface ValueOrigin {
+    /** `entity` stands for the creation or deletion of the node or relationship */
+    kind: "entity" | "label" | "property";
+    /** Of the label or property; empty for the entity */
+    name: string;
+    /** The value of a property in short, safe to print */
+    text?: string;
+    /** The actor of the commit, or who entered the value to resolve a conflict */
+    author?: string;
+    /** The commit that wrote the value. Its branch may have been deleted. */
+    commit?: string;
+    at?: string;
+    /** The first line of its message, cut to 72 characters */
+    message?: string;
+    /** The last merge that brought the value */
+    merge?: string;
+    /** The last review that the value passed on its way */
+    review?: string;
 }
 
 /** The versions of the server and its parts. */

@@ -48,8 +48,8 @@ const days = new Intl.DateTimeFormat("en", {
 /** `Dec 26, 14:05` */
 export const dayAndTime = (time: string): string => days.format(Date.parse(time));
 
-/** `co_038mftf214000` without the digits that all recent commits share. */
-export const short = (commit: string): string => (commit.length > 12 ? `…${commit.slice(-9)}` : commit);
+/** `co_038mftf214000` without the digits that all recent commits share. The server accepts it as a revision. */
+export const short = (commit: string): string => (commit.length > 12 ? `co_${commit.slice(-9)}` : commit);
 
 /** All inserted, updated and deleted rows of a commit. */
 export function totals(counts: Record<string, Counts>): Counts {

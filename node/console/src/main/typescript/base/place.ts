@@ -19,6 +19,7 @@ export type Place =
     | { view: "node"; graph: string; type: string; key: string; at?: string }
     | { view: "data"; graph: string; type?: string; at?: string; where?: Record<string, string>; sort?: string }
     | { view: "history"; graph: string; at?: string }
+    | { view: "commit"; graph: string; id: string }
     | { view: "branches"; graph: string }
     | { view: "reviews"; graph: string }
     | { view: "review"; graph: string; id: string }
@@ -61,6 +62,8 @@ export function address(place: Place): string {
             return `${graph}/query${search}${place.text ? `#q=${encodeURIComponent(place.text)}` : ""}`;
         case "data":
             return `${graph}/data${place.type ? `/${encodeURIComponent(place.type)}` : ""}${search}${rowsOf(place)}`;
+        case "commit":
+            return `${graph}/history/${encodeURIComponent(place.id)}`;
         case "review":
             return `${graph}/reviews/${encodeURIComponent(place.id)}`;
         case "branches":
@@ -129,7 +132,7 @@ export function placeOf(url: URL): Place {
             };
         }
         case "history":
-            return { view, graph, ...given({ at }) };
+            return type ? { view: "commit", graph, id: type } : { view, graph, ...given({ at }) };
         case "reviews":
             return type ? { view: "review", graph, id: type } : { view, graph };
         case "node":

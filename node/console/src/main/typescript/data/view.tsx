@@ -46,7 +46,7 @@ import { problem } from "./values";
 
 type DataPlace = Extract<Place, { view: "data" }>;
 
-const isMoment = (at: string): boolean => /^co_|^\d{4}-/.test(at);
+const isMoment = (at: string): boolean => /^co_|^\d{4}-|~/.test(at);
 
 /** The number of the edits that are wrong or that others have changed. */
 const openEdits = (schema: Schema, edits: Edit[]): number =>

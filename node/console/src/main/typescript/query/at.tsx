@@ -60,9 +60,11 @@ export function AtPicker({ graph, branch, moment, onChange }: AtOptions) {
                     ? "Newest commit"
                     : shown
                       ? ago(shown.at)
-                      : moment.startsWith("co_")
-                        ? short(moment)
-                        : fullTime(moment)}
+                      : moment.includes("~")
+                        ? moment
+                        : moment.startsWith("co_")
+                          ? short(moment)
+                          : fullTime(moment)}
             </PickerButton>
         </>
     );

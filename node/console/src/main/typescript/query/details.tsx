@@ -1,11 +1,12 @@
 /** One node: its properties, its relationships and its history. */
 import { type ReactNode, useMemo } from "react";
 import { useQuery } from "@tanstack/react-query";
-import type { Change, Json, NodeChange, NodeType, Schema } from "../base/api";
+import type { Blame, Change, Json, NodeChange, NodeType, Schema, ValueOrigin } from "../base/api";
 import { count } from "../base/format";
 import { useNodeHistory } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";
 import { type NodeCell, hue, keyText, withLabels } from "../base/values";
+import { CommitLink } from "../views/commits";
 import { Value } from "./cells";
 import { name, nodePattern } from "./names";
 import { ask } from "./run";
@@ -19,7 +20,34 @@ export const Labels = ({ node, schema }: { node: Pick<NodeCell, "type" | "labels
         </TypeName>
     ));
 
-export function Properties({ node, schema }: { node: NodeCell; schema: Schema | undefined }) {
+/** The branch of a merged commit is often deleted, so the link leads to the review or the merge. */
+function Author({ graph, origin }: { graph: string; origin: ValueOrigin | undefined }) {
+    if (!origin) return null;
+    const commit = origin.merge ?? origin.commit;
+    return (
+        <span className="value-author" title={origin.message}>
+            {origin.author ? `by ${origin.author}` : "unknown author"}{" "}
+            {origin.review ? (
+                <Link to={{ view: "review", graph, id: origin.review }}>#{origin.review}</Link>
+            ) : (
+                commit && <CommitLink graph={graph} id={commit} />
+            )}
+        </span>
+    );
+}
+
+const originOf = (origins: ValueOrigin[], property: string) =>
+    origins.find((each) => each.kind === "property" && each.name === property);
+
+export function Properties({
+    node,
+    schema,
+    blame,
+}: {
+    node: NodeCell;
+    schema: Schema | undefined;
+    blame?: Blame | undefined;
+}) {
     const type: NodeType | undefined = schema?.nodes.find((each) => !schema.open && each.name === node.type);
     const names = [...new Set([...(type?.properties ?? []).map((each) => each.name), ...Object.keys(node.properties)])];
     return (
@@ -30,6 +58,11 @@ export function Properties({ node, schema }: { node: NodeCell; schema: Schema | 
                     <dd title={brief(node.properties[each])}>
                         <Value value={node.properties[each]} schema={schema} />
                     </dd>
+                    {blame && (
+                        <dd>
+                            <Author graph={blame.graph} origin={originOf(blame.values, each)} />
+                        </dd>
+                    )}
                 </div>
             ))}
         </dl>
@@ -130,8 +163,9 @@ function changed(change: Change): { property: string; from: Json; to: Json }[] {
 
 const words = { insert: "created", update: "changed", delete: "deleted" };
 
-function HistoryEntry({ entry }: { entry: NodeChange }) {
+function HistoryEntry({ graph, entry }: { graph: string; entry: NodeChange }) {
     const change = entry.changes[0];
+    const brought = entry.blame.filter((each) => each.merge || each.commit !== entry.commit);
     return (
         <li>
             {change?.op === "update" ? (
@@ -143,20 +177,30 @@ function HistoryEntry({ entry }: { entry: NodeChange }) {
                         </code>{" "}
                         <code>
                             <Brief value={to} />
-                        </code>
+                        </code>{" "}
+                        <Author graph={graph} origin={originOf(brought, property)} />
                     </div>
                 ))
             ) : (
-                <div className="change">{change ? words[change.op] : "merged"}</div>
+                <div className="change">
+                    {change ? words[change.op] : "merged"}{" "}
+                    <Author graph={graph} origin={brought.find((each) => each.kind === "entity")} />
+                </div>
             )}
             <small>
+                {entry.blame.some((each) => each.merge === entry.commit) && "merged by "}
                 {entry.actor}, <Time of={entry.at} />
+                {entry.blame.length > 0 && (
+                    <span className="value-author">
+                        , <CommitLink graph={graph} id={entry.commit} />
+                    </span>
+                )}
                 {entry.message ? `: ${entry.message}` : ""}
             </small>
             {entry.merged.length > 0 && (
                 <ol>
                     {entry.merged.map((each) => (
-                        <HistoryEntry key={each.commit} entry={each} />
+                        <HistoryEntry key={each.commit} graph={graph} entry={each} />
                     ))}
                     {entry.mergedTruncated && <li>… and older changes</li>}
                 </ol>
@@ -185,7 +229,7 @@ export function NodeHistory({
                         {pages
                             .flatMap((page) => page.commits)
                             .map((entry) => (
-                                <HistoryEntry key={entry.commit} entry={entry} />
+                                <HistoryEntry key={entry.commit} graph={graph} entry={entry} />
                             ))}
                     </ol>
                     {!pages.at(-1)!.complete && !history.hasNextPage && (

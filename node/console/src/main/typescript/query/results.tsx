@@ -134,7 +134,7 @@ function Inspector({
     onClose: () => void;
     onShow: ((kind: Neighbours) => void) | undefined;
 }) {
-    const isBranch = !/^co_|^\d{4}-/.test(at);
+    const isBranch = !/^co_|^\d{4}-|~/.test(at);
     return (
         <aside className="inspector" aria-label="Node">
             <div className="row">

@@ -25,7 +25,7 @@ const TABS_MAX = 20;
 
 export const viewOf = (tab: Tab): string => tab.moment ?? tab.branch;
 
-const isMoment = (at: string): boolean => /^co_|^\d{4}-/.test(at);
+const isMoment = (at: string): boolean => /^co_|^\d{4}-|~/.test(at);
 
 let next = 0;
 

@@ -33,9 +33,9 @@ export function Timeline({ graph, branch, moment, onChange }: TimelineOptions) {
     const commits = (data?.pages.flatMap((page) => page.commits) ?? []).toReversed();
     const pages = data?.pages.length ?? 0;
     const last = commits.length - 1;
-    const found = commits.findIndex((each) => each.commit === moment || (moment !== undefined && each.at > moment));
     // a time means the last commit before it
-    const isTime = moment !== undefined && !moment.startsWith("co_");
+    const isTime = moment !== undefined && !/^co_|~/.test(moment);
+    const found = commits.findIndex((each) => each.commit === moment || (isTime && each.at > moment));
     const current = moment === undefined || found < 0 ? last : isTime ? Math.max(0, found - 1) : found;
     const isKnown = moment === undefined || found >= 0 || isTime;
 

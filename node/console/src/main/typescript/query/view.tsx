@@ -3,12 +3,13 @@ import { Suspense, lazy, useCallback, useEffect, useMemo, useRef, useState } fro
 import { Download, ListTree, Play, Plus, Square, Table2, Waypoints, X } from "lucide-react";
 import type { QueryCheck, Schema } from "../base/api";
 import { client, useSchema } from "../base/data";
-import { count, milliseconds, plural, short, totals } from "../base/format";
+import { count, milliseconds, plural, totals } from "../base/format";
 import { Button, Chip, CopyButton, Failure, Segments } from "../base/parts";
 import { PickerButton } from "../base/picker";
 import { type Place, type Result as Shown, address, rename } from "../base/place";
 import { captionProperty } from "../base/values";
 import { Bar } from "../frame";
+import { CommitLink } from "../views/commits";
 import { AtPicker } from "./at";
 import { Timeline } from "./timeline";
 import { download } from "./export";
@@ -163,7 +164,7 @@ function ResultBar({
             <span className="space" />
             {result.header && (
                 <span className="commit" title={result.header.commit}>
-                    {short(result.header.commit)}
+                    <CommitLink graph={place.graph} id={result.header.commit} />
                 </span>
             )}
             <PickerButton

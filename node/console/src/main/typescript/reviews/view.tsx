@@ -39,7 +39,7 @@ function CommitCard({ graph, branch, ahead, upTo }: { graph: string; branch: str
                     <span className="muted">{count(ahead - later)}</span>
                 </h2>
                 {commits.slice(0, COMMITS).map((each) => (
-                    <Link key={each.commit} to={{ view: "query", graph, at: each.commit }} className="commit-line">
+                    <Link key={each.commit} to={{ view: "commit", graph, id: each.commit }} className="commit-line">
                         <span className="ellipsis">{each.message || "No message"}</span>
                         <span className="mono">
                             {sum(each).inserted > 0 && <span className="added">+{count(sum(each).inserted)} </span>}

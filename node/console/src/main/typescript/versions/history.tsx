@@ -1,7 +1,7 @@
 /** The commits of a branch, or of all, as a commit graph. Each has its changes. */
 import { useState } from "react";
 import { useQueries, useQuery } from "@tanstack/react-query";
-import { GitBranch, GitMerge, SquareTerminal, Table2 } from "lucide-react";
+import { GitBranch, GitCommitHorizontal, GitMerge, SquareTerminal, Table2 } from "lucide-react";
 import type { Commit, GraphStorage } from "../base/api";
 import { get, graphPath, useBranches, useCommits, useTags } from "../base/data";
 import { count, short, totals } from "../base/format";
@@ -41,7 +41,14 @@ const CommitCounts = ({ commit }: { commit: Commit }) => {
     );
 };
 
-function CommitDetails({ graph, branch, commit, logged, isNewest }: ItemOptions) {
+/** The diff of a commit. With a chosen branch, it also offers to revert or to cherry-pick. */
+export function CommitDetails({
+    graph,
+    branch,
+    commit,
+    logged = commit.commit,
+    isNewest,
+}: Pick<ItemOptions, "graph" | "commit"> & Partial<ItemOptions>) {
     const at = commit.commit;
     const before = useQuery({
         queryKey: ["before", graph, logged, at],
@@ -61,7 +68,7 @@ function CommitDetails({ graph, branch, commit, logged, isNewest }: ItemOptions)
                     <Table2 /> Data
                 </Link>
                 <TagButton graph={graph} commit={at} />
-                {before.data?.commits[0] && (
+                {branch && before.data?.commits[0] && (
                     <PickButton
                         graph={graph}
                         branch={branch}
@@ -70,6 +77,11 @@ function CommitDetails({ graph, branch, commit, logged, isNewest }: ItemOptions)
                     />
                 )}
                 {!isNewest && logged === branch && <RevertToButton graph={graph} branch={branch} commit={commit} />}
+                {branch && (
+                    <Link to={{ view: "commit", graph, id: at }} className="button small">
+                        <GitCommitHorizontal /> Open
+                    </Link>
+                )}
                 <CopyButton text={() => at}>{short(at)}</CopyButton>
             </div>
             <Loaded of={before} lines={3}>

@@ -3,10 +3,10 @@ import { type FormEvent, useState } from "react";
 import { Tag as TagIcon, Trash2 } from "lucide-react";
 import type { Tag } from "../base/api";
 import { client, graphPath, useCaller, useTags } from "../base/data";
-import { short } from "../base/format";
 import { Button, Chip, Failure, Link, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
+import { CommitLink } from "../views/commits";
 
 export const TagChip = ({ name }: { name: string }) => (
     <Chip tone="info">
@@ -71,7 +71,7 @@ function TagRow({ graph, tag, onError }: { graph: string; tag: Tag; onError: (er
                 <b>{tag.name}</b>
             </Link>
             <span className="muted ellipsis">{tag.message}</span>
-            <span className="mono faint">{short(tag.commit)}</span>
+            <CommitLink graph={graph} id={tag.commit} />
             <span className="muted time">
                 <Time of={tag.createdAt} />
             </span>

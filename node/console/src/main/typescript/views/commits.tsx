@@ -4,14 +4,20 @@ import type { Commit } from "../base/api";
 import { count, short, totals } from "../base/format";
 import { Link, Time } from "../base/parts";
 
+export const CommitLink = ({ graph, id }: { graph: string; id: string }) => (
+    <Link to={{ view: "commit", graph, id }} className="mono" title={`Show the changes of ${id}`}>
+        {short(id)}
+    </Link>
+);
+
 export function CommitRow({ graph, commit }: { graph: string; commit: Commit }) {
     const { inserted, updated, deleted } = totals(commit.counts);
     return (
         <Link
-            to={{ view: "query", graph, at: commit.commit }}
+            to={{ view: "commit", graph, id: commit.commit }}
             className="list-row commit-row"
             data-row
-            title="Query the graph as it was after this commit"
+            title="Show the changes of this commit"
         >
             <span className="ellipsis">
                 {commit.mergedFrom && <GitMerge />}

@@ -1,7 +1,7 @@
 /** The page of one node. */
 import { useQuery } from "@tanstack/react-query";
-import type { Schema } from "../base/api";
-import { useSchema, useNode } from "../base/data";
+import type { Blame, Schema } from "../base/api";
+import { get, graphPath, useSchema, useNode } from "../base/data";
 import { CopyButton, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import type { Place } from "../base/place";
 import { type NodeCell, caption, cell, hue, keyText } from "../base/values";
@@ -17,7 +17,7 @@ const CHANGES = 20;
 /** Properties of a relationship in a list. */
 const SHOWN = 3;
 
-const isBranch = (at: string): boolean => !/^co_|^\d{4}-/.test(at);
+const isBranch = (at: string): boolean => !/^co_|^\d{4}-|~/.test(at);
 
 /** The nodes at the other end of relationships of one kind. */
 function Others({
@@ -129,6 +129,14 @@ export function NodeView({ place }: { place: NodePlace }) {
     const { graph, type, key, at = "main" } = place;
     const schema = useSchema(graph, at).data;
     const found = useNode(place.graph, place.type, place.key, place.at ?? "main");
+    const read = found.data?.commit ?? "";
+    const blame = useQuery({
+        queryKey: ["blame", graph, read, type, key],
+        queryFn: ({ signal }) =>
+            get<Blame>(`${graphPath(graph)}/blame?${new URLSearchParams({ type, key, at: read })}`, signal),
+        enabled: read !== "",
+        placeholderData: undefined,
+    });
     const title =
         found.data && schema
             ? caption(schema, type, found.data.node.key, found.data.node.properties, found.data.node.caption)
@@ -153,7 +161,7 @@ export function NodeView({ place }: { place: NodePlace }) {
                     <div className="node-page">
                         <div>
                             <h2>Properties</h2>
-                            <Properties node={node} schema={schema} />
+                            <Properties node={node} schema={schema} blame={blame.data} />
                             {isBranch(at) && (
                                 <>
                                     <h2>History</h2>

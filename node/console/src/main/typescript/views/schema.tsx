@@ -16,7 +16,7 @@ import { MigrationButton } from "./migration";
 
 type SchemaPlace = Extract<Place, { view: "schema" }>;
 
-const isMoment = (at: string): boolean => /^co_|^\d{4}-/.test(at);
+const isMoment = (at: string): boolean => /^co_|^\d{4}-|~/.test(at);
 
 function TypeDetails({
     schema,

@@ -3,6 +3,8 @@ package dev.hedgerow.kernel;
 import dev.hedgerow.kernel.text.Base32;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * A position in the total order of commits, laid out like a hybrid logical clock (Kulkarni et al.,
@@ -15,6 +17,7 @@ public record CommitTimestamp(long value) implements Comparable<CommitTimestamp>
     public static final CommitTimestamp ZERO = new CommitTimestamp(0);
     public static final CommitTimestamp MAX = new CommitTimestamp(Long.MAX_VALUE);
     private static final String PREFIX = "co_";
+    private static final int ABBREVIATED_CHARS = 9;
 
     public CommitTimestamp {
         if (value < 0) {
@@ -40,6 +43,30 @@ public record CommitTimestamp(long value) implements Comparable<CommitTimestamp>
         return Base32.decodeLong(text.substring(PREFIX.length()))
                 .filter(value -> value >= 0)
                 .map(CommitTimestamp::new);
+    }
+
+    /**
+     * Whether the text is {@code co_} and the last nine characters of an id. Recent ids share their
+     * first ones.
+     */
+    public static boolean isAbbreviation(String text) {
+        return text.startsWith(PREFIX)
+                && text.length() == PREFIX.length() + ABBREVIATED_CHARS
+                && Base32.isEncoded(text.substring(PREFIX.length()));
+    }
+
+    /** The timestamps of an inclusive range that have an abbreviation: one in about six days. */
+    public static Stream<CommitTimestamp> expand(
+            String abbreviation, CommitTimestamp from, CommitTimestamp to) {
+        long period = 1L << (5 * ABBREVIATED_CHARS);
+        long low =
+                Base32.decodeLong(
+                                "0".repeat(Base32.LONG_CHARS - ABBREVIATED_CHARS)
+                                        + abbreviation.substring(PREFIX.length()))
+                        .orElseThrow();
+        return LongStream.rangeClosed(from.value / period, to.value / period)
+                .mapToObj(high -> new CommitTimestamp(high * period + low))
+                .filter(each -> !from.isAfter(each) && !each.isAfter(to));
     }
 
     public Instant instant() {

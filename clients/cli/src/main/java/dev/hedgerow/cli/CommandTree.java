@@ -130,7 +130,8 @@ final class CommandTree {
             case "fleet" -> new FleetCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
-            case "erase", "cherry-pick", "history", "revert" -> new HistoryCommands(session);
+            case "blame", "erase", "cherry-pick", "history", "revert" ->
+                    new HistoryCommands(session);
             case "import" -> new ImportCommand(session);
             case "mcp" -> new McpCommand(session);
             case "memory" -> new MemoryCommands(session);

@@ -129,7 +129,7 @@ public final class GraphClient {
 
     /** Creates a branch that starts at a view. */
     public History.Branch createBranch(String name, String from) {
-        var body = new History.CreateBranch(name, Optional.of(from), Optional.empty());
+        var body = new History.CreateBranch(Optional.of(name), Optional.of(from), Optional.empty());
         return transport.call(BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(graph, body));
     }
 

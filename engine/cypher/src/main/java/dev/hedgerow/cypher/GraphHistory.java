@@ -148,13 +148,20 @@ public interface GraphHistory {
      * @param isComplete false if the state before it is older than the retention
      * @param merged for a merge, the commits on other branches that made the change, newest first
      * @param isMergedTruncated whether there are more of those
+     * @param author who wrote all of the change; empty if several did, or if that is unknown
+     * @param blame by the name of each changed property
      */
     record Revision(
             Commit commit,
             Change change,
             boolean isComplete,
             List<Revision> merged,
-            boolean isMergedTruncated) {}
+            boolean isMergedTruncated,
+            Optional<String> author,
+            Map<String, Origin> blame) {}
+
+    /** Who wrote a value in which commit, if that is known, and the review that merged it. */
+    record Origin(Optional<String> author, Optional<String> commit, Optional<String> review) {}
 
     /**
      * @param head the commit that its readers see

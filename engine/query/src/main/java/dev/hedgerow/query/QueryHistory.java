@@ -15,6 +15,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ValueOrigin;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -338,6 +340,18 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
     }
 
     private Optional<Revision> revision(dev.hedgerow.graph.Commit.Revision stored) {
+        var blame = new TreeMap<String, Origin>();
+        stored.blame()
+                .forEach((field, origin) -> {
+                    if (field.kind() == ValueOrigin.Kind.PROPERTY) {
+                        blame.put(
+                                field.name(),
+                                new Origin(
+                                        origin.author(),
+                                        origin.commit().map(each -> each.id().toString()),
+                                        origin.review()));
+                    }
+                });
         return VisibleChanges.of(stored.change(), version.schema().isOpen())
                 .map(change ->
                         new Revision(
@@ -347,7 +361,9 @@ record QueryHistory(Call call, GraphVersion version, Releases releases, WorkSche
                                 stored.merged().stream()
                                         .flatMap(each -> revision(each).stream())
                                         .toList(),
-                                stored.mergedTruncated()));
+                                stored.mergedTruncated(),
+                                stored.author(),
+                                blame));
     }
 
     private Optional<CommitTimestamp> before(Optional<Commit> last) {

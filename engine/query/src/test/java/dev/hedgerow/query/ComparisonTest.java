@@ -134,7 +134,8 @@ class ComparisonTest {
                         default -> null;
                     };
             if (choice != null) {
-                resolutions.put(conflict.id(), new Resolution.Decision(conflict.digest(), choice));
+                resolutions.put(
+                        conflict.id(), new Resolution.Decision(conflict.digest(), choice, "ann"));
             }
         }
         return resolutions;

@@ -152,6 +152,7 @@ class MergeModelTest {
 
         private final List<String> story = new ArrayList<>();
         private final Set<String> seen = new HashSet<>();
+        private final ModelBlame blame = new ModelBlame();
         private final boolean evolves;
         private final boolean forgets;
 
@@ -353,6 +354,9 @@ class MergeModelTest {
                             named.forEach((name, version) ->
                                     ModelChecks.checkStored(
                                             of, new ViewAddress.Head(name), version)));
+            if (!evolves) {
+                heads.forEach((name, version) -> blame.check(of, name, version, collected));
+            }
         }
 
         private void checkCopies() {
@@ -504,6 +508,8 @@ class MergeModelTest {
                             _ -> {});
             if (!graph.revertTo(request, _ -> {}).orThrow().commit().equals(head.commit())) {
                 commit(branch, List.of(head), rows);
+                blame.restored(
+                        head(branch), best(head(into).reach(), head.reach()).iterator().next());
                 seen.add("left out");
             }
             assertThat(head(branch).rows()).isEqualTo(rows);

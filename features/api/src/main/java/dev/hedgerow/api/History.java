@@ -326,6 +326,9 @@ public final class History {
      * @param changes the change of the node
      * @param merged for a merge, up to 20 changes on other branches that it contains, newest first
      * @param mergedTruncated whether it contains more
+     * @param author who wrote all of the change, whereas the actor of a merge only merged it.
+     *     Absent if several did, if that is unknown, and within {@code merged}.
+     * @param blame who wrote each part of the change; empty within {@code merged}
      */
     public record NodeChange(
             String commit,
@@ -335,7 +338,39 @@ public final class History {
             String message,
             List<Change> changes,
             List<NodeChange> merged,
-            boolean mergedTruncated) {}
+            boolean mergedTruncated,
+            Optional<String> author,
+            List<ValueOrigin> blame) {}
+
+    /**
+     * Who wrote each value of a node or relationship.
+     *
+     * @param commit the commit that was read
+     */
+    public record Blame(String graph, String commit, List<ValueOrigin> values) {}
+
+    /**
+     * Who wrote a value. The author, commit, time and message are absent if they are unknown.
+     *
+     * @param kind {@code entity} stands for the creation or deletion of the node or relationship
+     * @param name of the label or property; empty for the entity
+     * @param text the value of a property in short, safe to print
+     * @param author the actor of the commit, or who entered the value to resolve a conflict
+     * @param commit the commit that wrote the value. Its branch may have been deleted.
+     * @param message the first line of its message, cut to 72 characters
+     * @param merge the last merge that brought the value
+     * @param review the last review that the value passed on its way
+     */
+    public record ValueOrigin(
+            @Constraint(oneOf = {"entity", "label", "property"}) String kind,
+            String name,
+            Optional<String> text,
+            Optional<String> author,
+            Optional<String> commit,
+            Optional<Instant> at,
+            Optional<String> message,
+            Optional<String> merge,
+            Optional<String> review) {}
 
     /**
      * A commit in the change feed, or the part of it that fits on the page. To follow it, apply its
@@ -388,11 +423,13 @@ public final class History {
     /**
      * A request to create a branch.
      *
+     * @param name default: one that the caller may create, such as {@code draft/3f9c0a1b7d2e} after
+     *     the branch prefix of its token
      * @param from a view. Default: {@code main}.
      * @param lifetime default: that of its prefix in the rules of the graph, or none
      */
     public record CreateBranch(
-            @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
+            @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") Optional<String> name,
             Optional<String> from,
             Optional<Rules.Lifetime> lifetime) {}
 

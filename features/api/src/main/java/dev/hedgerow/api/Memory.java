@@ -124,7 +124,7 @@ public record Memory(String graph, Optional<String> branch, boolean reviewed) {
      * A fact with the time and the actor of the commit that wrote its text.
      *
      * @param text its first 2,000 characters
-     * @param author absent if that is the caller
+     * @param author absent if that is the caller; {@code (unknown)} if blame finds none
      * @param earlier up to five texts that it has replaced, the latest first
      */
     public record Fact(

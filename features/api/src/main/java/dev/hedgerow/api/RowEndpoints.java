@@ -100,6 +100,29 @@ public interface RowEndpoints {
     record NodeHistoryRequest(
             String graph, String type, String key, Optional<String> on, PageRequest page) {}
 
+    /** Shows the author, commit and review of each value of a node or relationship. */
+    Endpoint<BlameRequest, History.Blame> BLAME =
+            Endpoint.get("/v1/graphs/{graph}/blame", BlameRequest.class, History.Blame.class);
+
+    /**
+     * The request of {@link #BLAME}. A composite key is a JSON array, and in an open graph, keys
+     * are element ids.
+     *
+     * @param type a node type, label or relationship type
+     * @param key the key of a node, or the key or element id of one of several relationships
+     *     between the same nodes
+     * @param from for a relationship, the key of its source
+     * @param to for a relationship, the key of its target
+     * @param at a view. Default: {@code main}.
+     */
+    record BlameRequest(
+            String graph,
+            String type,
+            Optional<String> key,
+            Optional<String> from,
+            Optional<String> to,
+            Optional<String> at) {}
+
     /**
      * Finds nodes or edges of a type, or nodes of all types of an interface, by the values of
      * properties. The rows are ordered by key. The search reads the store, at any view. An index

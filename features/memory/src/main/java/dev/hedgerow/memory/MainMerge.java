@@ -77,7 +77,7 @@ record MainMerge(MemoryBranch memory) {
      * An entity of a memory is its name, so one that was forgotten and mentioned again is no other
      * entity. A writer can choose an id and an identity, so only equal names are joined.
      */
-    private static Map<String, Resolution> joins(List<MergeConflict> conflicts) {
+    private Map<String, Resolution> joins(List<MergeConflict> conflicts) {
         return conflicts.stream()
                 .filter(each ->
                         each.kind() == MergeConflict.Kind.ID_COLLISION
@@ -88,7 +88,9 @@ record MainMerge(MemoryBranch memory) {
                                 MergeConflict::id,
                                 each ->
                                         new Resolution.Decision(
-                                                each.digest(), new Resolution.Theirs())));
+                                                each.digest(),
+                                                new Resolution.Theirs(),
+                                                memory.principal().actor())));
     }
 
     /** The name of the entity on one side of a conflict. */

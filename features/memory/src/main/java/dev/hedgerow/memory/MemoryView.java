@@ -3,11 +3,10 @@ package dev.hedgerow.memory;
 import dev.hedgerow.api.Memory;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.ValueOrigin;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.reviews.StandingBranches;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import java.util.ArrayList;
@@ -168,35 +167,29 @@ record MemoryView(
         }
     }
 
-    /** The commits that wrote the texts of some facts, by element id. */
-    Map<String, Commit> origins(Collection<StoredFact> facts) {
-        Map<String, Commit> origins = origins(at, facts);
-        // Main knows the authors of texts that only the preview has, or that a reviewer has brought
-        // back.
+    /** Who wrote the texts of some facts, by element id. */
+    Map<String, ValueOrigin> origins(Collection<StoredFact> facts) {
+        Map<String, ValueOrigin> origins = origins(at, facts);
+        // Main knows the authors of texts that only the preview has.
         List<StoredFact> others =
-                facts.stream()
-                        .filter(fact ->
-                                !origins.containsKey(fact.key())
-                                        || origins.get(fact.key())
-                                                .actor()
-                                                .endsWith(StandingBranches.AS_REVIEWER))
-                        .toList();
+                facts.stream().filter(fact -> !origins.containsKey(fact.key())).toList();
         if (!others.isEmpty()) {
             origins.putAll(origins(ViewAddress.MAIN, others));
         }
         return origins;
     }
 
-    private Map<String, Commit> origins(ViewAddress address, Collection<StoredFact> facts) {
+    private Map<String, ValueOrigin> origins(ViewAddress address, Collection<StoredFact> facts) {
         var texts = new HashMap<String, String>();
         facts.forEach(fact -> texts.put(fact.key(), fact.text()));
-        var origins = new HashMap<String, Commit>();
+        var origins = new HashMap<String, ValueOrigin>();
         memory.graph()
                 .origins(
                         address,
                         facts.stream().map(StoredFact::node).toList(),
+                        MemorySchema.TEXT,
                         values -> text(OpenRow.of(values), texts))
-                .forEach((node, commit) -> origins.put(node.key().getFirst().toString(), commit));
+                .forEach((node, origin) -> origins.put(node.key().getFirst().toString(), origin));
         return origins;
     }
 
@@ -211,18 +204,20 @@ record MemoryView(
 
     /** Adds the time and the author of each fact. */
     List<Memory.Fact> shown(List<StoredFact> facts) {
-        Map<String, Commit> origins = origins(facts);
+        Map<String, ValueOrigin> origins = origins(facts);
         return facts.stream()
                 .map(fact -> shown(fact, Optional.ofNullable(origins.get(fact.key()))))
                 .toList();
     }
 
-    private Memory.Fact shown(StoredFact fact, Optional<Commit> origin) {
+    private Memory.Fact shown(StoredFact fact, Optional<ValueOrigin> origin) {
         return new Memory.Fact(
                 Arguments.id(fact.id()),
                 fact.text(),
-                origin.map(commit -> ResponseFormats.time(commit.time())),
-                origin.map(Commit::actor)
+                origin.map(each -> ResponseFormats.time(each.since().instant())),
+                // Without an author, the fact would pass as the caller's own.
+                origin.flatMap(ValueOrigin::author)
+                        .or(() -> Optional.of("(unknown)"))
                         .filter(actor -> !actor.equals(memory.principal().actor())),
                 fact.scope(),
                 fact.when().map(Period::text),

@@ -1,6 +1,6 @@
 package dev.hedgerow.memory;
 
-import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.ValueOrigin;
 import dev.hedgerow.schema.OpenRow;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -89,12 +89,12 @@ record Timeline(MemoryView view, List<String> about) {
     }
 
     List<StoredFact> newestFirst(Collection<StoredFact> facts) {
-        Map<String, Commit> origins = view.origins(facts);
+        Map<String, ValueOrigin> origins = view.origins(facts);
         return facts.stream()
                 .sorted(
                         Comparator.<StoredFact>comparingLong(fact ->
                                         Optional.ofNullable(origins.get(fact.key()))
-                                                .map(commit -> commit.id().value())
+                                                .map(origin -> origin.since().value())
                                                 .orElse(0L))
                                 .thenComparing(StoredFact::key)
                                 .reversed())
@@ -124,17 +124,17 @@ record Timeline(MemoryView view, List<String> about) {
 
     /** Those of some facts whose time, or else whose commit in UTC, overlaps one of the periods. */
     List<StoredFact> within(List<Period> periods, Collection<StoredFact> facts) {
-        Map<String, Commit> origins =
+        Map<String, ValueOrigin> origins =
                 view.origins(facts.stream().filter(fact -> fact.when().isEmpty()).toList());
         return facts.stream()
                 .filter(fact ->
                         fact.when()
                                 .or(() ->
                                         Optional.ofNullable(origins.get(fact.key()))
-                                                .map(commit ->
+                                                .map(origin ->
                                                         Period.of(
                                                                 LocalDate.ofInstant(
-                                                                        commit.time(),
+                                                                        origin.since().instant(),
                                                                         ZoneOffset.UTC))))
                                 .filter(time -> periods.stream().anyMatch(time::overlaps))
                                 .isPresent())

@@ -18,6 +18,7 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.Origin;
@@ -136,7 +137,7 @@ record ReleaseResource(Core core, Promotions promotions) {
                                         "'action' is promote, rollback or follow, not '%s'"
                                                 .formatted(body.action())));
         String branch = Parameters.branch(body.branch());
-        Optional<CommitTimestamp> commit = body.commit().map(Parameters::commit);
+        Optional<ViewAddress> commit = body.commit().map(ViewAddress::parse);
         Optional<String> lockToken = LockResource.token(request.lockToken());
         Graph graph =
                 core.authorizer()
@@ -149,7 +150,13 @@ record ReleaseResource(Core core, Promotions promotions) {
         if ((commit.isPresent() || body.reason().isPresent()) && action != ReleaseAction.PROMOTE) {
             throw Call.invalid("Only a promotion names a commit or a reason.");
         }
-        var change = new Change(graph, branch, action, commit, Checks.reason(body.reason()));
+        var change =
+                new Change(
+                        graph,
+                        branch,
+                        action,
+                        commit.map(graph::commit),
+                        Checks.reason(body.reason()));
         if (core.once()
                 .of(graph.id())
                 .previousResult(principal, call.key(), change.act())

@@ -25,6 +25,7 @@ import dev.hedgerow.core.route.Reply;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeConflict;
@@ -328,7 +329,9 @@ final class MergeResource {
         Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
         CommitGuard guard = authorizer.guard(principal, open, merge.into());
         MergeRequest request = merge.inCommit(guard.ofMerge());
-        Optional<StoredReview> review = reviews.findOpen(open, merge.from(), merge.into());
+        Optional<StoredReview> review =
+                reviews.findOpen(open, merge.from(), merge.into())
+                        .filter(_ -> merge.source() == Source.BRANCH);
         if (review.isEmpty()) {
             return ConflictViews.written(
                     open, merge.into(), unreviewed(principal, open, merge, reason, progress));
@@ -530,6 +533,7 @@ final class MergeResource {
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
             MergeRequest ending =
                     request.ifHeads(heads)
+                            .provenance(Commit.Provenance.ofReview(review.id()))
                             .inCommit(
                                     request.inCommit()
                                             .andThen(

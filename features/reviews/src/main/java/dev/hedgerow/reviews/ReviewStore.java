@@ -430,7 +430,9 @@ final class ReviewStore {
         var resolutions = new LinkedHashMap<String, Resolution>();
         decisions.forEach((conflict, decision) ->
                 resolutions.put(
-                        conflict, new Resolution.Decision(decision.digest(), decision.choice())));
+                        conflict,
+                        new Resolution.Decision(
+                                decision.digest(), decision.choice(), decision.actor())));
         return resolutions;
     }
 

@@ -7,6 +7,7 @@ import dev.hedgerow.store.Key;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,7 +25,31 @@ public record Commit(
         String actor,
         String message,
         Counts counts,
-        int schemaVersion) {
+        int schemaVersion,
+        Provenance provenance) {
+    /**
+     * What blame needs to know about a commit that writes other people's values (decision 0157).
+     *
+     * @param review the id of the review that the commit merges
+     * @param restored the commit from which a partial revert copies its rows
+     * @param resolvers by conflict id, who chose a value that neither side had
+     */
+    public record Provenance(
+            Optional<String> review,
+            Optional<CommitTimestamp> restored,
+            Map<String, String> resolvers) {
+        public static final Provenance NONE =
+                new Provenance(Optional.empty(), Optional.empty(), Map.of());
+
+        public static Provenance ofReview(String review) {
+            return new Provenance(Optional.of(review), Optional.empty(), Map.of());
+        }
+
+        public Provenance withResolvers(Map<String, String> actors) {
+            return new Provenance(review, restored, actors);
+        }
+    }
+
     /** The time of the commit. */
     public Instant time() {
         return id.instant();
@@ -38,13 +63,15 @@ public record Commit(
      *     list is empty if the store no longer keeps them.
      * @param mergedTruncated whether the merge contains more than these, which are {@link
      *     #MERGED_MAX}
+     * @param blame the origin of each field that the commit changed; empty within {@code merged}
      */
     public record Revision(
             Commit commit,
             Change change,
             boolean complete,
             List<Revision> merged,
-            boolean mergedTruncated) {
+            boolean mergedTruncated,
+            Map<ValueOrigin.Field, ValueOrigin> blame) {
         /** The maximum number of changes that are listed for one merge. */
         public static final int MERGED_MAX = 20;
 
@@ -52,9 +79,16 @@ public record Commit(
             merged = List.copyOf(merged);
         }
 
+        /** Who wrote all of the change; empty if several did, or if that is unknown. */
+        public Optional<String> author() {
+            List<Optional<String>> authors =
+                    blame.values().stream().map(ValueOrigin::author).distinct().toList();
+            return authors.size() == 1 ? authors.getFirst() : Optional.empty();
+        }
+
         /** A change without what it has merged. */
         public Revision(Commit commit, Change change, boolean complete) {
-            this(commit, change, complete, List.of(), false);
+            this(commit, change, complete, List.of(), false, Map.of());
         }
     }
 

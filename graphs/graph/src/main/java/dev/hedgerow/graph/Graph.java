@@ -611,17 +611,39 @@ public final class Graph {
     }
 
     /**
-     * Finds the commits that gave a part of some nodes its present value, through merges into the
-     * branches where it was written. The result lacks the nodes that have no such part in the view.
-     *
-     * @param part of a row's values by number; null if the row lacks it
+     * Finds who wrote each field of a node or edge. The result is empty if the view lacks the
+     * entity.
      */
-    public Map<EntityKey.NodeKey, Commit> origins(
+    public Map<ValueOrigin.Field, ValueOrigin> blame(ViewAddress address, EntityKey entity) {
+        try (var origins = new ValueOrigins(graphContext)) {
+            return origins.blame(address, entity);
+        }
+    }
+
+    /**
+     * Finds who wrote one property of several nodes.
+     *
+     * @param value reads the property from a row's values by number. The result omits the nodes for
+     *     which it returns null.
+     */
+    public Map<EntityKey.NodeKey, ValueOrigin> origins(
             ViewAddress address,
             List<EntityKey.NodeKey> nodes,
-            Function<Map<Integer, Object>, @Nullable Object> part) {
+            String property,
+            Function<Map<Integer, Object>, @Nullable Object> value) {
         return ValueOrigins.ofNodes(
-                graphContext, address, nodes, row -> row == null ? null : part.apply(row));
+                graphContext,
+                address,
+                nodes,
+                new ValueOrigins.Part(
+                        Optional.of(property), row -> row == null ? null : value.apply(row)));
+    }
+
+    /** The commit that an address names. A complete commit id is returned without a read. */
+    public CommitTimestamp commit(ViewAddress address) {
+        try (var now = graphContext.store().snapshot()) {
+            return ResolvedView.commit(now, graphContext, address);
+        }
     }
 
     /**

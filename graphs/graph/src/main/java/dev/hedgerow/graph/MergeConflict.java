@@ -67,9 +67,8 @@ public record MergeConflict(
      * One side of a conflict.
      *
      * @param value for whole rows the {@link Node} or {@link Edge}; null for no value
-     * @param commit the commit that set the value, also if a merge brought it here. If the store no
-     *     longer keeps the previous state, this is the oldest commit that is known to have written
-     *     it. It is empty for a row that never existed.
+     * @param commit the commit that set the value, also if a merge brought it here. It is empty if
+     *     that is unknown, and for a row that never existed. See {@link ValueOrigin#commit}.
      */
     public record Side(@Nullable Object value, Optional<Commit> commit) {
         /** A side whose commit is not known yet. */

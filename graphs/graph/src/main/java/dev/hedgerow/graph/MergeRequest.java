@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for a three-way merge into a branch, as one commit.
  *
- * @param from a branch or tag, or the id of a commit, depending on {@code source}
+ * @param from a branch or tag, or the address of a commit, depending on {@code source}
  * @param resolutions by the conflict's id
  * @param otherwise resolves all other conflicts
  * @param ifHeads the merge is refused unless the branches have these heads
  * @param message at most 4,096 characters; empty for a default message with the branch
  * @param inCommit joins the transaction of the commit; it can throw to abort the merge
  * @param part of the branch, if not all of it is merged
+ * @param provenance for the log entry; the merge adds the resolvers
  */
 public record MergeRequest(
         Source source,
@@ -35,7 +36,8 @@ public record MergeRequest(
         String actor,
         Optional<IdempotencyKey> idempotencyKey,
         Consumer<Transaction> inCommit,
-        Optional<Part> part) {
+        Optional<Part> part,
+        Commit.Provenance provenance) {
     public MergeRequest(
             Source source,
             String from,
@@ -57,7 +59,8 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 _ -> {},
-                Optional.empty());
+                Optional.empty(),
+                Commit.Provenance.NONE);
     }
 
     public MergeRequest {
@@ -141,7 +144,8 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 inCommit,
-                part);
+                part,
+                provenance);
     }
 
     public MergeRequest part(Optional<Part> merged) {
@@ -156,7 +160,24 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 inCommit,
-                merged);
+                merged,
+                provenance);
+    }
+
+    public MergeRequest provenance(Commit.Provenance other) {
+        return new MergeRequest(
+                source,
+                from,
+                into,
+                resolutions,
+                otherwise,
+                ifHeads,
+                message,
+                actor,
+                idempotencyKey,
+                inCommit,
+                part,
+                other);
     }
 
     public MergeRequest resolving(Map<String, Resolution> settled) {
@@ -171,7 +192,8 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 inCommit,
-                part);
+                part,
+                provenance);
     }
 
     public MergeRequest otherwise(Resolution resolution) {
@@ -186,7 +208,8 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 inCommit,
-                part);
+                part,
+                provenance);
     }
 
     public MergeRequest ifHeads(Heads heads) {
@@ -201,7 +224,8 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 inCommit,
-                part);
+                part,
+                provenance);
     }
 
     public MergeRequest inCommit(Consumer<Transaction> work) {
@@ -216,7 +240,8 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 work,
-                part);
+                part,
+                provenance);
     }
 
     /** Adds the condition that this commit is the head of {@code into}. */
@@ -236,7 +261,8 @@ public record MergeRequest(
                 actor,
                 idempotencyKey,
                 inCommit,
-                part);
+                part,
+                provenance);
     }
 
     /** Receives the progress of a large merge, and can throw to abort it before the commit. */
@@ -276,11 +302,13 @@ public record MergeRequest(
          * conflict stays unresolved.
          *
          * @param digest {@link MergeConflict#digest}
+         * @param actor who has decided
          */
-        record Decision(String digest, Choice choice) implements Resolution, HeapSize {
+        record Decision(String digest, Choice choice, String actor)
+                implements Resolution, HeapSize {
             @Override
             public long heapBytes() {
-                return HeapSize.of(digest) + HeapSize.of(choice);
+                return HeapSize.of(digest) + HeapSize.of(choice) + HeapSize.of(actor);
             }
         }
     }

@@ -241,9 +241,9 @@ final class BranchTreeTest {
         assertThat(
                         new Graphs(test.store, Environment.system())
                                 .open(graph.id())
-                                .origins(ViewAddress.MAIN, List.of(ANN), row -> row)
+                                .origins(ViewAddress.MAIN, List.of(ANN), "age", row -> row)
                                 .get(ANN))
-                .extracting(Commit::id)
+                .extracting(origin -> origin.commit().orElseThrow().id())
                 .isEqualTo(written);
     }
 

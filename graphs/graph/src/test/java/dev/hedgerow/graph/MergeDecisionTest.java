@@ -128,7 +128,8 @@ class MergeDecisionTest {
             commit(test, "dev", "there", 41);
             commit(test, Branch.MAIN, "here", 42);
             var decision =
-                    new Resolution.Decision(onlyConflict(test).digest(), new Resolution.Theirs());
+                    new Resolution.Decision(
+                            onlyConflict(test).digest(), new Resolution.Theirs(), "ann");
             MergeRequest request = TO_MAIN.resolving(Map.of(AGE, decision));
 
             commit(test, Branch.MAIN, "here", 43);

@@ -30,6 +30,26 @@ class NodeHistoryTest {
     }
 
     @EveryStore
+    void blameBeyondItsLimitNamesNobody(StoreKind kind) {
+        try (var test = new TestGraph(kind, folder)) {
+            test.graph.createBranch(CreateBranch.of("dev", "mallory"));
+            CommitTimestamp last = CommitTimestamp.ZERO;
+            for (int i = 0; i <= 1_000; i++) {
+                last = test.commitTo("dev", test.person("ann", "age", i % 2)).commit();
+            }
+            var _ = test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "rita"));
+
+            var blame = test.graph.blame(ViewAddress.MAIN, ANN);
+
+            assertThat(blame.values())
+                    .as("only the age was written within the limit")
+                    .hasSizeGreaterThan(2)
+                    .flatMap(origin -> origin.commit().map(Commit::id).stream().toList())
+                    .containsExactly(last);
+        }
+    }
+
+    @EveryStore
     void historyHasEveryChangeOfTheNodeAndNoOther(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             CommitTimestamp first = test.commit(test.person("ann", "age", 1)).commit();

@@ -48,7 +48,7 @@ public final class BranchCommands {
                     boolean onMerge) {
         var body =
                 new History.CreateBranch(
-                        name, Optional.of(from), RuleCommands.lifetime(ttl, onMerge));
+                        Optional.of(name), Optional.of(from), RuleCommands.lifetime(ttl, onMerge));
         History.Branch made =
                 session.node()
                         .call(

@@ -1,11 +1,13 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.Conflicts;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
@@ -17,6 +19,7 @@ import dev.hedgerow.kernel.Failure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,11 +28,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The commands {@code history}, which shows who changed a node, {@code revert} and {@code
- * cherry-pick}.
+ * The commands {@code history} and {@code blame}, which show who changed a node, {@code revert} and
+ * {@code cherry-pick}.
  */
 @Command
 public final class HistoryCommands {
+    private static final String UNKNOWN = "(unknown)";
+
     private final Session session;
 
     /** The options of {@code revert} and {@code cherry-pick}. */
@@ -127,12 +132,80 @@ public final class HistoryCommands {
         History.Change change = commit.changes().getFirst();
         table.row(
                 branch + TextFormat.moment(Optional.of(commit.at())),
-                commit.actor(),
+                authors(commit),
                 change.op(),
                 change.view().subject(),
                 change.view().details(),
                 commit.commit(),
                 commit.message());
+    }
+
+    private static String authors(History.NodeChange commit) {
+        String authors =
+                commit.blame().stream()
+                        .map(each -> each.author().orElse(UNKNOWN))
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        return authors.isEmpty() || authors.equals(commit.actor())
+                ? commit.actor()
+                : "%s (committed by %s)".formatted(authors, commit.actor());
+    }
+
+    @Command(
+            name = "blame",
+            description = "Show who wrote each value of a node or relationship",
+            footer = {
+                "",
+                "In an open graph, keys are element ids.",
+                "",
+                "Examples:",
+                "  hedgerow blame shop Customer C17",
+                "  hedgerow blame shop@main~2 Bought --from C17 --to tea"
+            })
+    int blame(
+            @Parameters(index = "0", paramLabel = "GRAPH[@VIEW]") GraphAddress address,
+            @Parameters(index = "1", paramLabel = "TYPE") String type,
+            @Parameters(
+                            index = "2",
+                            arity = "0..1",
+                            paramLabel = "KEY",
+                            description =
+                                    "The key of a node, or of one of several parallel relationships")
+                    Optional<String> key,
+            @Option(
+                            names = "--from",
+                            paramLabel = "KEY",
+                            description = "The source node of a relationship")
+                    Optional<String> from,
+            @Option(
+                            names = "--to",
+                            paramLabel = "KEY",
+                            description = "The target node of a relationship")
+                    Optional<String> to) {
+        var request =
+                new RowEndpoints.BlameRequest(address.graph(), type, key, from, to, address.at());
+        return session.answer(session.node().call(RowEndpoints.BLAME, request), this::printBlame);
+    }
+
+    private void printBlame(History.Blame blame) {
+        Table table = Table.of("PROPERTY", "VALUE", "AUTHOR", "REVIEW", "COMMIT", "AT", "MESSAGE");
+        for (History.ValueOrigin each : blame.values()) {
+            String name =
+                    switch (each.kind()) {
+                        case "entity" -> "(created)";
+                        case "label" -> ":" + each.name();
+                        default -> each.name();
+                    };
+            table.row(
+                    name,
+                    each.text().orElse(""),
+                    each.author().orElse(UNKNOWN),
+                    each.review().orElse(""),
+                    each.commit().orElse(""),
+                    TextFormat.moment(each.at()),
+                    each.message().orElse(""));
+        }
+        table.print(session.terminal());
     }
 
     @Command(
@@ -146,6 +219,7 @@ public final class HistoryCommands {
                 "",
                 "Examples:",
                 "  hedgerow revert shop co_0f3k2m9x7c1ab --preview",
+                "  hedgerow revert shop --to main~2",
                 "  hedgerow revert shop@trial --to '2026-01-31 12:00'"
             })
     int revert(
@@ -186,8 +260,16 @@ public final class HistoryCommands {
                             .revertTo(request, MergeCommands.shown(bar, "reverting"));
         }
 
+        String summary =
+                "Reverted %s@%s to %s. New commit %s: %s"
+                        .formatted(
+                                result.graph(),
+                                result.branch(),
+                                to,
+                                result.commit(),
+                                CellFormat.changes(result.counts()));
         return session.answer(
-                result, r -> new RowCommands(session).printWritten("Reverted", r, options.preview));
+                result, r -> new RowCommands(session).printWritten(summary, r, options.preview));
     }
 
     @Command(
@@ -226,7 +308,7 @@ public final class HistoryCommands {
                                     "%s %s on"
                                             .formatted(
                                                     reverts ? "Reverting" : "Repeating",
-                                                    pick.commit()),
+                                                    named(commit)),
                                     p));
         }
         WriteResult result;
@@ -247,11 +329,15 @@ public final class HistoryCommands {
                                 "%s %s on %s of %s at %s: %s"
                                         .formatted(
                                                 reverts ? "Reverted" : "Repeated",
-                                                pick.commit(),
+                                                named(commit),
                                                 r.branch(),
                                                 r.graph(),
                                                 r.commit(),
                                                 MergeCommands.rows(r.counts()))));
+    }
+
+    private static String named(String revision) {
+        return revision.startsWith("co_") ? revision : "the commit at " + revision;
     }
 
     @Command(

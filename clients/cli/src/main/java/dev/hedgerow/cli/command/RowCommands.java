@@ -153,7 +153,7 @@ public final class RowCommands {
         return session.answer(
                 sent(graphAddress, converted, errors, folder),
                 w -> {
-                    printWritten("Loaded", w, load.options().preview());
+                    printWritten(summary("Loaded", w), w, load.options().preview());
                     long changed = w.counts().values().stream().mapToLong(Counts::written).sum();
                     session.print(
                             "%s read, %s %s"
@@ -169,14 +169,14 @@ public final class RowCommands {
         return argument.toString().replaceFirst("^[\\p{L}\\p{N}_:]+=", "");
     }
 
-    void printWritten(String verb, WriteResult writeResult, boolean preview) {
+    void printWritten(String summary, WriteResult writeResult, boolean preview) {
         if (preview) {
             writeResult.schema().orElse(List.of()).forEach(step -> session.print("Would " + step));
             writeResult.queries().orElse(List.of()).forEach(step -> session.print("Would " + step));
             session.print("Would write: " + CellFormat.changes(writeResult.counts()));
             listed(writeResult.diff().orElse(List.of()), writeResult.counts());
         } else {
-            written(verb, writeResult);
+            written(summary, writeResult);
         }
     }
 
@@ -263,7 +263,7 @@ public final class RowCommands {
         }
         GraphClient calls = session.node().graph(graphAddress.graph());
         WriteResult writeResult = calls.mutate(graphAddress.branch(), parsed, message, null);
-        return session.answer(writeResult, w -> written("Wrote", w));
+        return session.answer(writeResult, w -> written(summary("Wrote", w), w));
     }
 
     @Command(
@@ -317,7 +317,7 @@ public final class RowCommands {
             session.print("No %s has these values; nothing changed".formatted(type));
             return 0;
         }
-        return session.answer(written.get(), w -> printWritten("Changed", w, preview));
+        return session.answer(written.get(), w -> printWritten(summary("Changed", w), w, preview));
     }
 
     private static List<String> texts(List<String> rows, Optional<Path> file) throws IOException {
@@ -346,7 +346,19 @@ public final class RowCommands {
                         .formatted(name, line, problem));
     }
 
-    private void written(String verb, WriteResult writeResult) {
+    private static String summary(String verb, WriteResult result) {
+        return "%s %s in 1 commit: %s@%s at %s"
+                .formatted(
+                        verb,
+                        result.counts().isEmpty()
+                                ? "the schema"
+                                : CellFormat.counts(result.counts()),
+                        result.graph(),
+                        result.branch(),
+                        result.commit());
+    }
+
+    private void written(String summary, WriteResult writeResult) {
         if (writeResult.counts().isEmpty() && writeResult.schema().isEmpty()) {
             session.print(
                     "Nothing changed: %s@%s stays at %s"
@@ -356,17 +368,7 @@ public final class RowCommands {
                                     writeResult.commit()));
             return;
         }
-        session.print(
-                "%s %s in 1 commit: %s@%s at %s%s"
-                        .formatted(
-                                verb,
-                                writeResult.counts().isEmpty()
-                                        ? "the schema"
-                                        : CellFormat.counts(writeResult.counts()),
-                                writeResult.graph(),
-                                writeResult.branch(),
-                                writeResult.commit(),
-                                writeResult.replayed() ? " (done before with this key)" : ""));
+        session.print(summary + (writeResult.replayed() ? " (done before with this key)" : ""));
         writeResult.schema().orElse(List.of()).forEach(step -> session.print("  schema: " + step));
         writeResult
                 .queries()

@@ -33,7 +33,7 @@ public final class HelpLayout {
                     new Section(
                             "Versions",
                             "branch diff merge review log revert tag",
-                            "cherry-pick check rule release history"),
+                            "cherry-pick check rule release history blame"),
                     new Section("Automation", "", "source schedule webhook"),
                     new Section(
                             "Agents and access",

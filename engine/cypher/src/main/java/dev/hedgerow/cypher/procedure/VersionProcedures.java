@@ -61,8 +61,8 @@ final class VersionProcedures {
                                 + COMMIT
                                 + ", "
                                 + CHANGE
-                                + ", merged: LIST, mergedTruncated: BOOLEAN",
-                        "The changes of a node, a relationship or an element id, newest first. For a merge, `merged` has up to 20 commits that made the change, each with what it has `changed`, and `mergedTruncated` says whether there are more.",
+                                + ", merged: LIST, mergedTruncated: BOOLEAN, author: STRING, blame: MAP",
+                        "The changes of a node, a relationship or an element id, newest first. For a merge, `merged` has up to 20 commits that made the change, each with what it has `changed`, and `mergedTruncated` says whether there are more. `blame` has the `author`, `commit` and `review` of each changed property, and `author` is who wrote all of the change.",
                         VersionProcedures::history),
                 Procedure.reading(
                         "hedgerow.log() YIELD " + COMMIT,
@@ -152,8 +152,23 @@ final class VersionProcedures {
                     row.addAll(change(call, each.change(), each.isComplete()));
                     row.add(() -> each.merged().stream().map(merged -> map(call, merged)).toList());
                     row.add(each::isMergedTruncated);
+                    row.add(() -> each.author().orElse(null));
+                    row.add(() -> blame(call, each));
                     return row;
                 });
+    }
+
+    private static MapValue blame(Call call, GraphHistory.Revision revision) {
+        var blame = new MapValue();
+        revision.blame()
+                .forEach((property, origin) -> {
+                    var map = new MapValue();
+                    map.put("author", origin.author().orElse(null), call.budget());
+                    map.put("commit", origin.commit().orElse(null), call.budget());
+                    map.put("review", origin.review().orElse(null), call.budget());
+                    blame.put(property, map, call.budget());
+                });
+        return blame;
     }
 
     private static void reviews(Call call) {

@@ -210,8 +210,14 @@ public final class Engine {
         return queries.run(new Queries.Task(origin, account, graph.id(), "preview", true), work);
     }
 
-    /** The newest commit for a time that is not over: the cache keeps the result of a time. */
+    /**
+     * Pins an address in the past whose meaning can still change: an ancestor, or a time that is
+     * not over.
+     */
     public ViewAddress past(Graph graph, ViewAddress address) {
+        if (address instanceof ViewAddress.Ancestor) {
+            return new ViewAddress.AtCommit(graph.commit(address));
+        }
         if (address instanceof ViewAddress.AtTime(String _, Instant time)
                 && !time.isBefore(environment.clock().instant())) {
             try (GraphView view = graph.view(address)) {

@@ -81,6 +81,7 @@ public final class RestrictedTokens {
                     ReviewEndpoints.SHOW_FEEDBACK,
                     ReviewEndpoints.SHOW_REVIEW,
                     ReviewEndpoints.SHOW_RULES,
+                    RowEndpoints.BLAME,
                     RowEndpoints.DIFF,
                     RowEndpoints.FEED,
                     RowEndpoints.FIND,

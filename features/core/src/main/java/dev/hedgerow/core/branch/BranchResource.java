@@ -7,8 +7,10 @@ import dev.hedgerow.api.BranchEndpoints.OfBranch;
 import dev.hedgerow.api.BranchEndpoints.PageOfGraph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Rules.Lifetime;
+import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.AuditLog;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Policy;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -31,13 +33,16 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists, creates, protects and deletes branches. */
 public final class BranchResource {
@@ -97,11 +102,35 @@ public final class BranchResource {
         History.CreateBranch body = request.body();
         ViewAddress from = Parameters.view(body.from());
         var _ = body.lifetime().map(GraphSettings::encode);
-        Graph graph = forBranch(call.principal(), request.graph(), body.name());
+        String name = body.name().orElseGet(() -> draftName(call, request.graph()));
+        Graph graph = forBranch(call.principal(), request.graph(), name);
         return details(
                 call.principal(),
                 graph,
-                create(call.principal(), graph, body.name(), from, body.lifetime(), call.key()));
+                create(call.principal(), graph, name, from, body.lifetime(), call.key()));
+    }
+
+    /**
+     * A name that the caller may create. A retry with the same idempotency key gets the same one.
+     */
+    private String draftName(Call call, String graph) {
+        Principal principal = call.principal();
+        Graph open = authorizer.graph(principal, Privilege.WRITE, CREATE_BRANCH, graph);
+        String secret = principal.own(call.key()).orElseGet(new Ids(engine.environment())::body);
+        String draft =
+                Permissions.branchPrefix(
+                                principal, grant -> grant.includes(open.id(), open.entry().name()))
+                        + "draft/"
+                        + HexFormat.of().formatHex(Digests.sha256(secret), 0, 6);
+        // A grant can also name whole branches.
+        Stream<String> named =
+                Stream.concat(principal.ceiling().stream(), principal.grants().stream())
+                        .flatMap(grant -> grant.branches().stream())
+                        .filter(name -> !name.contains("*") && !name.equals(Branch.MAIN));
+        return Stream.concat(Stream.of(draft), named)
+                .filter(name -> Permissions.mayWrite(principal, open.entry(), name))
+                .findFirst()
+                .orElse(draft);
     }
 
     /** Creates a branch with the default lifetime for its name. */

@@ -92,6 +92,7 @@ public final class RowResource {
                 Route.of(RowEndpoints.SHOW_NODE, this::node),
                 Route.of(RowEndpoints.NODE_HISTORY, this::history),
                 Route.of(RowEndpoints.DIFF, this::diff),
+                new BlameResource(engine, authorizer).route(),
                 new FeedResource(engine, authorizer).route());
     }
 
@@ -229,15 +230,7 @@ public final class RowResource {
         boolean safe = Parameters.safeNumbers(request.numbers());
         Graph open = authorizer.graph(call.principal(), Privilege.READ, READ_ROWS, request.graph());
         try (GraphView view = released(open, at)) {
-            EntityKey.NodeKey entity = nodeKey(request.type(), request.key(), view.schema());
-            Node node =
-                    view.node(stored(view.schema(), entity))
-                            .filter(found -> isOf(request.type(), found))
-                            .orElseThrow(() ->
-                                    HedgerowException.of(
-                                            Failure.ENTITY_NOT_FOUND,
-                                            "There is no %s in %s@%s"
-                                                    .formatted(entity, open.entry().name(), at)));
+            Node node = node(view, request.type(), request.key(), open.entry().name() + "@" + at);
             return new FindResult.NodeAt(
                     open.entry().name(),
                     at.toString(),
@@ -246,8 +239,19 @@ public final class RowResource {
         }
     }
 
+    /** Reads a node, or fails with ENTITY_NOT_FOUND and the address of the view. */
+    static Node node(GraphView view, String type, String key, String address) {
+        EntityKey.NodeKey entity = nodeKey(type, key, view.schema());
+        return view.node(stored(view.schema(), entity))
+                .filter(found -> isOf(type, found))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.ENTITY_NOT_FOUND,
+                                "There is no %s in %s".formatted(entity, address)));
+    }
+
     /** A composite key is a JSON array, or its values with commas between them. */
-    private static EntityKey.NodeKey nodeKey(String type, String key, Schema schema) {
+    static EntityKey.NodeKey nodeKey(String type, String key, Schema schema) {
         boolean hasParts =
                 key.contains(",")
                         && !key.startsWith("[")

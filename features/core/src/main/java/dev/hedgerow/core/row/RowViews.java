@@ -1,6 +1,7 @@
 package dev.hedgerow.core.row;
 
 import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
@@ -18,6 +19,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.ValueOrigin;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts rows, writes and changes to records of the API. */
 public final class RowViews {
+    private static final int SUBJECT_MAX = 72;
+
     private RowViews() {}
 
     public static WriteResult written(Graph graph, String branch, WriteOutcome.Committed outcome) {
@@ -203,7 +207,45 @@ public final class RowViews {
                 change.commit().message(),
                 changes(List.of(change.change()), new Captions(Map.of()), List.of()),
                 change.merged().stream().map(RowViews::nodeChange).toList(),
-                change.mergedTruncated());
+                change.mergedTruncated(),
+                change.author(),
+                blame(change.blame(), change.change()));
+    }
+
+    /** Renders the origins of the values that a row has after a change. */
+    static List<History.ValueOrigin> blame(
+            Map<ValueOrigin.Field, ValueOrigin> origins, Change change) {
+        Map<String, Object> values =
+                ChangedRow.of(change).after().map(ChangedRow.State::properties).orElse(Map.of());
+        var shown = new ArrayList<History.ValueOrigin>();
+        origins.forEach((field, origin) -> {
+            Optional<Commit> commit = origin.commit();
+            Optional<String> text =
+                    field.kind() == ValueOrigin.Kind.PROPERTY
+                            ? Optional.of(ChangeViews.side(null, values.get(field.name())))
+                            : Optional.empty();
+            Optional<String> message =
+                    commit.map(each ->
+                            Excerpts.cut(
+                                    each.message().lines().findFirst().orElse(""), SUBJECT_MAX));
+            ResourceAccount.current()
+                    .reserve(
+                            400
+                                    + HeapSize.of(text.orElse(null))
+                                    + HeapSize.of(message.orElse(null)));
+            shown.add(
+                    new History.ValueOrigin(
+                            ResponseFormats.word(field.kind()),
+                            field.name(),
+                            text,
+                            origin.author(),
+                            commit.map(each -> each.id().toString()),
+                            commit.map(each -> ResponseFormats.time(each.time())),
+                            message,
+                            origin.merge().map(CommitTimestamp::toString),
+                            origin.review()));
+        });
+        return shown;
     }
 
     private static History.Change change(Change.OfNode change, ChangeView view) {

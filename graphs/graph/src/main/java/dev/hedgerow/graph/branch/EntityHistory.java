@@ -68,15 +68,19 @@ public final class EntityHistory {
         var timeline = BranchTimeline.of(graphContext, address);
         var key = new Subject(entity, Subject.type(names, entity).map(EntityType::number));
         var changes = new ArrayList<Revision>();
-        for (Revision change : new Walk(timeline, key, _ -> false).before(before, limit)) {
-            List<Revision> merged = merged(new Step(timeline, change, VersionVector.none()), key);
-            changes.add(
-                    new Revision(
-                            change.commit(),
-                            change.change(),
-                            change.complete(),
-                            merged.stream().limit(Revision.MERGED_MAX).toList(),
-                            merged.size() > Revision.MERGED_MAX));
+        try (var origins = new ValueOrigins(graphContext)) {
+            for (Revision change : new Walk(timeline, key, _ -> false).before(before, limit)) {
+                List<Revision> merged =
+                        merged(new Step(timeline, change, VersionVector.none()), key);
+                changes.add(
+                        new Revision(
+                                change.commit(),
+                                change.change(),
+                                change.complete(),
+                                merged.stream().limit(Revision.MERGED_MAX).toList(),
+                                merged.size() > Revision.MERGED_MAX,
+                                origins.blame(change)));
+            }
         }
         return changes;
     }

@@ -1,7 +1,10 @@
 package dev.hedgerow.graph.branch;
 
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.ValueOrigin;
+import dev.hedgerow.graph.ValueOrigin.Field;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
@@ -15,8 +18,12 @@ import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Reader.Entry;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,17 +31,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the commits that set values. A row has the commit that wrote it, so its earlier versions
- * are read one by one until the value differs. A merge is followed into the merged branch.
+ * Blame: finds the commits that set values (decision 0157). A row has the commit that wrote it, so
+ * its earlier versions are read one by one until the value differs. As in {@code git blame}, a
+ * commit passes a value on to its first parent if that has it, and otherwise to the state that it
+ * merged or restored. A search that reaches a limit or the retention names no commit.
  *
  * <p>It keeps some states open, because the rows of a request often have the same commits.
  */
 public final class ValueOrigins implements AutoCloseable {
-    /** The maximum number of versions of a row that are read for one value. */
-    private static final int VERSIONS_MAX = 200;
+    /** The maximum number of versions of a row that are read in one search. */
+    private static final int VERSIONS_MAX = 1_000;
 
     /** The maximum number of commits that are searched for one deletion. */
     private static final int SEARCHED_MAX = 1_000;
@@ -55,9 +66,19 @@ public final class ValueOrigins implements AutoCloseable {
         }
     }
 
-    /** A part of a row: one property, or all values. The row is null if it does not exist. */
-    @FunctionalInterface
-    public interface Part extends Function<@Nullable Map<Integer, Object>, @Nullable Object> {}
+    /**
+     * A part of a row, such as one property or all values.
+     *
+     * @param property its name, if it is one
+     * @param reader gets null for a row that does not exist
+     */
+    public record Part(
+            Optional<String> property,
+            Function<@Nullable Map<Integer, Object>, @Nullable Object> reader) {
+        public @Nullable Object apply(@Nullable Map<Integer, Object> row) {
+            return reader.apply(row);
+        }
+    }
 
     /**
      * A version of a row.
@@ -70,33 +91,75 @@ public final class ValueOrigins implements AutoCloseable {
             @Nullable Map<Integer, Object> values, Optional<CommitTimestamp> writer) {}
 
     /** See {@code Graph.origins}. */
-    public static Map<EntityKey.NodeKey, Commit> ofNodes(
+    public static Map<EntityKey.NodeKey, ValueOrigin> ofNodes(
             GraphContext context, ViewAddress address, List<EntityKey.NodeKey> nodes, Part part) {
-        var found = new HashMap<EntityKey.NodeKey, Commit>();
-        try (var now = context.store().snapshot();
-                var origins = new ValueOrigins(context)) {
-            ResolvedView view = ResolvedView.resolve(now, context, address);
-            var state = new State(view.branch(), view.at());
-            var keys = new KeyParser(context.rows(view.branch().schemaVersion()));
+        var found = new HashMap<EntityKey.NodeKey, ValueOrigin>();
+        try (var origins = new ValueOrigins(context)) {
+            State state = origins.resolve(address);
+            var keys = new KeyParser(context.rows(state.branch().schemaVersion()));
             for (EntityKey.NodeKey node : nodes) {
                 Ref ref = keys.ref(node);
-                if (origins.has(state, ref, row -> part.apply(row) != null, true)) {
-                    origins.of(state, ref, part).ifPresent(commit -> found.put(node, commit));
+                if (origins.read(state, ref)
+                        .filter(row -> part.apply(row.values()) != null)
+                        .isPresent()) {
+                    found.putAll(origins.search(state, ref, Map.of(node, part)));
                 }
             }
         }
         return found;
     }
 
-    /** The commit that set the value which a part of a row has in a state. */
-    public Optional<Commit> of(State state, Ref ref, Part part) {
-        Optional<Commit> origin = Optional.empty();
-        for (Optional<Setter> next = setter(state, ref, part);
-                next.isPresent();
-                next = next.get().merged().flatMap(from -> setter(from, ref, part))) {
-            origin = Optional.of(next.get().commit());
+    /** See {@code Graph.blame}. */
+    public Map<Field, ValueOrigin> blame(ViewAddress address, EntityKey entity) {
+        State state = resolve(address);
+        RowMapper rows = graphContext.rows(snapshot(state).branch().schemaVersion());
+        Ref ref = new KeyParser(rows).ref(entity);
+        Map<Integer, Object> row = read(state, ref).map(Version::values).orElse(null);
+        return search(state, ref, RowFields.differing(rows.of(ref).type(), null, row));
+    }
+
+    /** The origins of the fields that a commit has changed. */
+    Map<Field, ValueOrigin> blame(Commit.Revision revision) {
+        Commit commit = revision.commit();
+        Change change = revision.change();
+        EntityType type = RowFields.type(change);
+        Map<Field, Part> fields =
+                RowFields.differing(
+                        type, change.oldValues().orElse(null), change.newValues().orElse(null));
+        RowMapper rows = graphContext.rows(commit.schemaVersion());
+        boolean isOwn = revision.complete() && source(commit).isEmpty();
+        // A merge can delete a row and rename its type at once.
+        if (!isOwn
+                && rows.schema()
+                        .find(type.number())
+                        .filter(now -> now.name().equals(type.name()))
+                        .isPresent()) {
+            return search(
+                    resolve(new ViewAddress.AtCommit(commit.id())),
+                    new KeyParser(rows).ref(change.key()),
+                    fields);
         }
-        return origin;
+        var origin =
+                new ValueOrigin(
+                        Optional.of(commit).filter(_ -> isOwn),
+                        Optional.empty(),
+                        Optional.empty(),
+                        commit.id());
+        var origins = new LinkedHashMap<Field, ValueOrigin>();
+        fields.keySet().forEach(field -> origins.put(field, origin));
+        return origins;
+    }
+
+    private State resolve(ViewAddress address) {
+        try (var now = graphContext.store().snapshot()) {
+            ResolvedView view = ResolvedView.resolve(now, graphContext, address);
+            return new State(view.branch(), view.at());
+        }
+    }
+
+    /** The {@link ValueOrigin#commit} of the value that a part of a row has in a state. */
+    public Optional<Commit> of(State state, Ref ref, Part part) {
+        return search(state, ref, Map.of(part, part)).values().iterator().next().commit();
     }
 
     /** Whether the part of the row has the value in the state. */
@@ -107,46 +170,138 @@ public final class ValueOrigins implements AutoCloseable {
     }
 
     /**
-     * The commit that set a value in the lineage of a state.
+     * Parts whose values the search has traced to a state.
      *
-     * @param merged the state from which that commit has merged the value
+     * @param path the merge and the review that it has passed, without a commit
      */
-    private record Setter(Commit commit, Optional<State> merged) {}
+    private record Suspect<K>(State state, List<K> parts, ValueOrigin path) {}
 
-    private Optional<Setter> setter(State state, Ref ref, Part part) {
-        State at = state;
-        Optional<Version> version = read(at, ref);
-        for (int i = 0; i < VERSIONS_MAX && version.isPresent(); i++) {
-            State present = at;
-            Optional<CommitTimestamp> writer =
-                    version.get().writer().or(() -> deletion(present, ref));
-            if (writer.isEmpty()) {
-                return Optional.empty();
-            }
-            Object value = part.apply(version.get().values());
-            at = state.before(writer.get());
-            version = read(at, ref);
-            if (version.isEmpty() || !Objects.equals(part.apply(version.get().values()), value)) {
-                Commit commit = commit(state, writer.get());
-                return Optional.of(
-                        new Setter(
-                                commit,
-                                merged(at, commit).filter(from -> has(from, ref, part, value))));
-            }
+    /** Traces all parts together, so that the number of reads does not depend on theirs. */
+    private <K> Map<K, ValueOrigin> search(State start, Ref ref, Map<K, Part> parts) {
+        var found = new LinkedHashMap<K, ValueOrigin>();
+        var unknown =
+                new ValueOrigin(Optional.empty(), Optional.empty(), Optional.empty(), start.at());
+        parts.keySet().forEach(key -> found.put(key, unknown));
+        var suspects = new ArrayDeque<Suspect<K>>();
+        suspects.add(new Suspect<>(start, List.copyOf(parts.keySet()), unknown));
+        for (int i = 0; i < VERSIONS_MAX && !suspects.isEmpty(); i++) {
+            ResourceAccount.current().checkpoint();
+            examine(suspects.remove(), ref, parts, found).stream()
+                    .filter(next -> !next.parts().isEmpty())
+                    .forEach(suspects::add);
         }
-        return Optional.empty();
+        return found;
     }
 
-    /** The state that a commit has merged. */
+    /**
+     * Records what the last writer of a row tells about each part, and returns what its parents had
+     * already.
+     */
+    private <K> List<Suspect<K>> examine(
+            Suspect<K> suspect, Ref ref, Map<K, Part> parts, Map<K, ValueOrigin> found) {
+        State state = suspect.state();
+        Optional<Version> version = read(state, ref);
+        Optional<CommitTimestamp> writer =
+                version.flatMap(row -> row.writer().or(() -> deletion(state, ref)));
+        if (writer.isEmpty()) {
+            return List.of();
+        }
+        Map<Integer, Object> row = version.orElseThrow().values();
+        Commit commit = commit(state, writer.get());
+        State parent = state.before(commit.id());
+        Optional<Version> before = read(parent, ref).or(() -> absentBefore(commit));
+        Optional<State> source = merged(parent, commit);
+        Optional<Version> copied = source.flatMap(each -> read(each, ref));
+        ValueOrigin path = suspect.path();
+        var past = new ValueOrigin(Optional.empty(), path.merge(), path.review(), commit.id());
+        var through =
+                new ValueOrigin(
+                        Optional.empty(),
+                        path.merge().or(() -> commit.mergeParent().map(_ -> commit.id())),
+                        path.review().or(commit.provenance()::review),
+                        commit.id());
+        var inParent = new ArrayList<K>();
+        var inSource = new ArrayList<K>();
+        for (K key : suspect.parts()) {
+            Part part = Objects.requireNonNull(parts.get(key));
+            Predicate<Version> hasValue =
+                    other -> Objects.equals(part.apply(other.values()), part.apply(row));
+            if (before.stream().allMatch(hasValue)) {
+                inParent.add(key);
+                found.put(key, past);
+            } else if (copied.filter(hasValue).isPresent()) {
+                inSource.add(key);
+                found.put(key, through);
+            } else {
+                Optional<Commit> own =
+                        source(commit).isEmpty()
+                                ? Optional.of(commit)
+                                : copied.flatMap(_ -> resolved(commit, ref, part, row));
+                found.put(
+                        key, new ValueOrigin(own, through.merge(), through.review(), commit.id()));
+            }
+        }
+        return Stream.concat(
+                        Stream.of(new Suspect<>(parent, inParent, past)),
+                        source.map(each -> new Suspect<>(each, inSource, through)).stream())
+                .toList();
+    }
+
+    /**
+     * The log outlasts the retention, and proves that a row was new if its commit only inserted
+     * rows.
+     */
+    private static Optional<Version> absentBefore(Commit commit) {
+        boolean onlyInserts =
+                commit.counts().total() > 0
+                        && commit.counts().byType().values().stream()
+                                .allMatch(each -> each.total() == each.inserted());
+        return onlyInserts ? Optional.of(new Version(null, Optional.empty())) : Optional.empty();
+    }
+
+    /**
+     * The merge with the resolver of a part as its actor; empty if a policy or conversion computed
+     * the value.
+     */
+    private Optional<Commit> resolved(
+            Commit merge, Ref ref, Part part, @Nullable Map<Integer, Object> row) {
+        RowMapper rows = graphContext.rows(merge.schemaVersion());
+        String entity = rows.key(ref).toString();
+        String property = part.property().map(name -> "." + name).orElse("");
+        var conflicts = new ArrayList<>(List.of(entity + property, entity));
+        if (row != null && rows.of(ref).isOpen()) {
+            OpenRow.of(row).labels().forEach(label -> conflicts.add(":" + label + property));
+        }
+        return conflicts.stream()
+                .flatMap(id -> Stream.ofNullable(merge.provenance().resolvers().get(id)))
+                .findFirst()
+                .map(actor ->
+                        new Commit(
+                                merge.id(),
+                                merge.branch(),
+                                merge.mergeParent(),
+                                actor,
+                                merge.message(),
+                                merge.counts(),
+                                merge.schemaVersion(),
+                                merge.provenance()));
+    }
+
+    private static Optional<CommitTimestamp> source(Commit commit) {
+        return commit.mergeParent().or(commit.provenance()::restored);
+    }
+
+    /** The state that a commit has merged or restored, if the store keeps it. */
     private Optional<State> merged(State before, Commit merge) {
-        if (merge.mergeParent().isEmpty()) {
+        if (source(merge).isEmpty()) {
             return Optional.empty();
         }
-        CommitTimestamp parent = merge.mergeParent().get();
+        CommitTimestamp parent = source(merge).orElseThrow();
         try {
             var then = snapshot(before).layers().top().reader();
-            return Optional.of(
-                    new State(ResolvedView.branchOf(then, graphContext.id(), parent), parent));
+            BranchRecord branch = ResolvedView.branchOf(then, graphContext.id(), parent);
+
+            return Optional.of(new State(branch, parent));
         } catch (HedgerowException e) {
             if (e.failure() == Failure.HISTORY_GONE || e.failure() == Failure.COMMIT_NOT_FOUND) {
                 return Optional.empty();

@@ -106,6 +106,7 @@ final class LogScrubber {
         private final Commit commit;
         private final boolean hasCounters;
         private final Map<String, Counts.OfType> counts;
+        private final Commit.Provenance provenance;
         private boolean isEdited;
 
         LogEntry(Version version, boolean hasCounters) {
@@ -114,6 +115,9 @@ final class LogScrubber {
             this.hasCounters = hasCounters;
             commit = CommitCodec.decode("", entry);
             counts = new TreeMap<>(commit.counts().byType());
+            var resolvers = new TreeMap<>(commit.provenance().resolvers());
+            resolvers.keySet().removeIf(traces::isInConflict);
+            provenance = commit.provenance().withResolvers(resolvers);
         }
 
         void scrub() {
@@ -135,8 +139,9 @@ final class LogScrubber {
             boolean tells =
                     traces.isNamedIn(message)
                             || (commit.counts().total() > 0 && traces.isSetBy(message));
-            if (tells && !isEdited && !message().equals(message)) {
-                Version next = edited(Optional.empty());
+            String kept = tells ? message() : message;
+            if (!isEdited && !(kept.equals(message) && provenance.equals(commit.provenance()))) {
+                Version next = edited(kept, Optional.empty());
                 edits.add(ENTRIES, 1, entry.value().length, tx -> tx.rewrite(next));
             }
         }
@@ -154,7 +159,10 @@ final class LogScrubber {
                             Long::sum);
                 }
             }
-            Version next = edited(chunk.isEmpty() ? Optional.of(keys.kept()) : Optional.empty());
+            Version next =
+                    edited(
+                            message(),
+                            chunk.isEmpty() ? Optional.of(keys.kept()) : Optional.empty());
             edits.add(
                     ENTRIES,
                     isEdited ? 0 : 1,
@@ -187,9 +195,11 @@ final class LogScrubber {
                     : ERASED;
         }
 
-        private Version edited(Optional<byte[]> inline) {
+        private Version edited(String message, Optional<byte[]> inline) {
             return version.with(
-                    Optional.of(CommitCodec.edited(entry, message(), new Counts(counts), inline)));
+                    Optional.of(
+                            CommitCodec.edited(
+                                    entry, message, new Counts(counts), provenance, inline)));
         }
     }
 }

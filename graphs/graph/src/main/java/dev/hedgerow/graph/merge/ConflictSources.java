@@ -14,7 +14,10 @@ import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The states of the two branches and their merge base, for the commits that set the values of
@@ -30,7 +33,7 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
             for (ConflictRow each : conflicts) {
                 MergeConflict conflict = each.conflict();
                 Ref ref = each.row().ref();
-                Part part = part(each);
+                Part part = new Part(conflict.property(), reader(each));
                 Ref our =
                         conflict.ours().value() instanceof Node node
                                         && conflict.kind() == MergeConflict.Kind.DUPLICATE
@@ -65,7 +68,8 @@ record ConflictSources(GraphContext graphContext, List<State> base, State ours, 
                 .flatMap(state -> origins.of(state, conflict.row().ref(), part));
     }
 
-    private static Part part(ConflictRow conflict) {
+    private static Function<@Nullable Map<Integer, Object>, @Nullable Object> reader(
+            ConflictRow conflict) {
         int property = conflict.property();
         // only the rows of open graphs have values by name, so they never differ in a typed one
         if (property == OpenRow.PROPERTIES

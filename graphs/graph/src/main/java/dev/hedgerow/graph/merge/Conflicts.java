@@ -117,7 +117,7 @@ final class Conflicts {
             used.add(id);
         }
         Resolution resolution = resolutions.getOrDefault(id, otherwise);
-        if (resolution instanceof Resolution.Decision(String seen, Resolution.Choice choice)) {
+        if (resolution instanceof Resolution.Decision(String seen, Resolution.Choice choice, _)) {
             if (seen.equals(digest.get())) {
                 return choice;
             }

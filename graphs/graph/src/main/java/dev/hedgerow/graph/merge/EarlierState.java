@@ -41,6 +41,10 @@ final class EarlierState implements AutoCloseable {
         return part.isPresent() ? branch.schemaVersion() : rows().schemaVersion();
     }
 
+    CommitTimestamp commit() {
+        return commit;
+    }
+
     BranchOverlay rows() {
         return open.layers();
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.graph.merge;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -13,7 +14,9 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -22,6 +25,9 @@ import java.util.stream.Stream;
  * entry and its idempotency receipt.
  */
 final class MergeCommit {
+    /** Bounds the conflict ids and actors in one log entry. Further values have no known author. */
+    private static final int RESOLVER_CHARACTERS_MAX = 65_536;
+
     private MergeCommit() {}
 
     /** Ends the transaction without a write. */
@@ -115,7 +121,32 @@ final class MergeCommit {
                 base.bringsThirdBranches()
                         || request.part().filter(part -> !part.without().isEmpty()).isPresent()
                         || (keepsRows && canKeepRows(request, schema.before())),
-                base.authors());
+                base.authors(),
+                request.provenance().withResolvers(resolvers(request)));
+    }
+
+    /** Blame finds the value of a side on that side, so only the other choices need a record. */
+    private static Map<String, String> resolvers(MergeRequest request) {
+        var resolvers = new TreeMap<String, String>();
+        long characters = 0;
+        for (var each : request.resolutions().entrySet()) {
+            Resolution choice = each.getValue();
+            String actor = request.actor();
+            if (choice instanceof Resolution.Decision decision) {
+                choice = decision.choice();
+                actor = decision.actor();
+            }
+            if (choice instanceof Resolution.Value || choice instanceof Resolution.Base) {
+                characters += each.getKey().length() + actor.length();
+                if (characters > RESOLVER_CHARACTERS_MAX) {
+                    // A resolution for a whole label must not stand in for one that is omitted.
+                    resolvers.keySet().removeIf(id -> id.startsWith(":"));
+                    break;
+                }
+                resolvers.put(each.getKey(), actor);
+            }
+        }
+        return resolvers;
     }
 
     /** Whether resolutions or the schema can settle a conflict in favour of the branch. */

@@ -224,12 +224,7 @@ sealed interface MergeSource {
             this.request = request;
             this.target = target;
             CommitTimestamp id =
-                    CommitTimestamp.parse(request.from())
-                            .orElseThrow(() ->
-                                    HedgerowException.of(
-                                            Failure.INVALID_REQUEST,
-                                            "'%s' is not a commit id: see 'log'"
-                                                    .formatted(request.from())));
+                    ResolvedView.commit(target.now(), context, ViewAddress.parse(request.from()));
             BranchRecord branch = ResolvedView.branchOf(target.now(), context.id(), id);
             log = new Layer(new BranchKeys(context.id(), branch.number()), target.now());
             commit =

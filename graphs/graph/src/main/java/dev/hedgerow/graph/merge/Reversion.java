@@ -1,11 +1,13 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
 import dev.hedgerow.graph.migration.MergeSchemas;
@@ -44,8 +46,8 @@ public final class Reversion {
 
     /** The changes that the revert would make now. */
     public LoadRequest.Preview preview(MergeRequest.RevertTo request) {
-        MergeRequest merge = merge(request);
         try (var earlier = new EarlierState(graphContext, request)) {
+            MergeRequest merge = merge(request, earlier);
             return smallOrLarge(
                     () ->
                             graphContext
@@ -73,12 +75,12 @@ public final class Reversion {
     }
 
     public WriteOutcome revertTo(MergeRequest.RevertTo request, MergeRequest.Progress progress) {
-        MergeRequest merge = merge(request);
         // "restore" is the name in stored digests
         byte[] digest =
                 IdempotencyRecord.digestOf(
                         "restore", request.branch(), request.at(), request.message());
         try (var earlier = new EarlierState(graphContext, request)) {
+            MergeRequest merge = merge(request, earlier);
             MergeOutcome outcome =
                     smallOrLarge(
                             () ->
@@ -119,7 +121,9 @@ public final class Reversion {
         }
     }
 
-    private static MergeRequest merge(MergeRequest.RevertTo request) {
+    private static MergeRequest merge(MergeRequest.RevertTo request, EarlierState earlier) {
+        // In the log, main~2 would soon mean another commit.
+        Object to = request.at() instanceof ViewAddress.Ancestor ? earlier.commit() : request.at();
         return new MergeRequest(
                         MergeRequest.Source.BRANCH,
                         request.at().toString(),
@@ -127,12 +131,15 @@ public final class Reversion {
                         Map.of(),
                         Optional.of(new MergeRequest.Resolution.Theirs()),
                         MergeRequest.Heads.into(request.ifHead()),
-                        request.message().isEmpty()
-                                ? "revert to " + request.at()
-                                : request.message(),
+                        request.message().isEmpty() ? "revert to " + to : request.message(),
                         request.actor(),
                         request.idempotencyKey())
-                .inCommit(request.inCommit());
+                .inCommit(request.inCommit())
+                .provenance(
+                        new Commit.Provenance(
+                                Optional.empty(),
+                                request.part().map(_ -> earlier.commit()),
+                                Map.of()));
     }
 
     private static WriteOutcome outcome(MergeOutcome outcome) {
@@ -173,7 +180,7 @@ public final class Reversion {
             BranchOverlay now = BranchOverlay.snapshot(graphContext, branch, tx);
             earlier.checkIsIn(now, request.branch());
 
-            MergeRequest merge = merge(request);
+            MergeRequest merge = merge(request, earlier);
             var sides =
                     new MergeSides(
                             MergeBase.State.of(now),

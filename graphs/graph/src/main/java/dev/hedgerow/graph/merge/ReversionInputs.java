@@ -93,6 +93,7 @@ final class ReversionInputs extends MergeInputs {
     /** The log entry of the revert. */
     static CommitCodec.Head head(MergeRequest request, SchemaMerge.Result schema) {
         return new CommitCodec.Head(
-                request.actor(), request.message(), Optional.empty(), schema.version());
+                        request.actor(), request.message(), Optional.empty(), schema.version())
+                .with(request.provenance());
     }
 }

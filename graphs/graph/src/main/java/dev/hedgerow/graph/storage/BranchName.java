@@ -23,7 +23,8 @@ public final class BranchName {
                     Failure.INVALID_REQUEST,
                     "'%s' has the form of a graph id: choose another name".formatted(name));
         }
-        boolean commit = CommitTimestamp.parse(name).isPresent();
+        boolean commit =
+                CommitTimestamp.parse(name).isPresent() || CommitTimestamp.isAbbreviation(name);
         if (commit || !NAME.matcher(name).matches()) {
             String reason =
                     commit

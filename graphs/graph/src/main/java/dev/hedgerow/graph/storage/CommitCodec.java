@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Commit.Provenance;
 import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.branch.Ownership;
@@ -29,10 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the log entries of commits. The value is {@code (actor, message, merge parent or null,
- * schema version, counts, changes, settled, authors)}. The changes are bytes, which need not be
- * decoded to list commits; or null, if they are in separate chunks; or the timestamp at which the
- * bulk load began that contains them. All forms are {@code (node or edge, kind, type, key, key,
- * …)…}.
+ * schema version, counts, changes, settled, authors)}, followed by {@code (review, restored commit,
+ * (conflict, resolver)…)} if the commit has a {@link Provenance}. The changes are bytes, which need
+ * not be decoded to list commits; or null, if they are in separate chunks; or the timestamp at
+ * which the bulk load began that contains them. All forms are {@code (node or edge, kind, type,
+ * key, key, …)…}.
  */
 public final class CommitCodec {
     /**
@@ -45,6 +47,8 @@ public final class CommitCodec {
 
     /** The position of the changed keys in a log entry. */
     private static final int CHANGES = 5;
+
+    private static final int PROVENANCE = 8;
 
     private CommitCodec() {}
 
@@ -64,14 +68,19 @@ public final class CommitCodec {
             Optional<CommitTimestamp> mergeParent,
             int schemaVersion,
             boolean settled,
-            List<String> authors) {
+            List<String> authors,
+            Provenance provenance) {
         /** A commit that is no merge. */
         public Head(
                 String actor,
                 String message,
                 Optional<CommitTimestamp> mergeParent,
                 int schemaVersion) {
-            this(actor, message, mergeParent, schemaVersion, false, List.of());
+            this(actor, message, mergeParent, schemaVersion, false, List.of(), Provenance.NONE);
+        }
+
+        public Head with(Provenance other) {
+            return new Head(actor, message, mergeParent, schemaVersion, settled, authors, other);
         }
     }
 
@@ -100,9 +109,7 @@ public final class CommitCodec {
             Transaction tx, BranchKeys space, Head head, Counts counts, @Nullable Object changes) {
         CommitCondition.require(tx, space::isOf);
         Ownership.joinCommit(tx, space.branch());
-        tx.putVersionstamped(
-                GraphKeys.GRAPH,
-                space.commitTuple(),
+        Tuple entry =
                 Tuple.of(
                         head.actor(),
                         head.message(),
@@ -111,7 +118,11 @@ public final class CommitCodec {
                         encode(counts),
                         changes,
                         head.settled(),
-                        Tuple.ofAll(head.authors())));
+                        Tuple.ofAll(head.authors()));
+        tx.putVersionstamped(
+                GraphKeys.GRAPH,
+                space.commitTuple(),
+                head.provenance().equals(Provenance.NONE) ? entry : with(entry, head.provenance()));
         tx.putVersionstamped(GraphKeys.GRAPH, space.headTuple(), Tuple.of(Tuple.COMMIT_STAMP));
         if (space.branch() != BranchRecord.MAIN) {
             tx.putVersionstamped(
@@ -128,7 +139,33 @@ public final class CommitCodec {
                 value.string(0),
                 value.string(1),
                 decodeCounts(value.tuple(4)),
-                Math.toIntExact(value.number(3)));
+                Math.toIntExact(value.number(3)),
+                value.size() > PROVENANCE ? provenance(value.tuple(PROVENANCE)) : Provenance.NONE);
+    }
+
+    private static Tuple with(Tuple entry, Provenance provenance) {
+        var fields = new ArrayList<@Nullable Object>(entry.elements().subList(0, PROVENANCE));
+        if (!provenance.equals(Provenance.NONE)) {
+            var parts = new ArrayList<@Nullable Object>();
+            parts.add(provenance.review().orElse(null));
+            parts.add(provenance.restored().orElse(null));
+            provenance
+                    .resolvers()
+                    .forEach((conflict, actor) -> parts.add(Tuple.of(conflict, actor)));
+            fields.add(Tuple.ofAll(parts));
+        }
+        return Tuple.ofAll(fields);
+    }
+
+    private static Provenance provenance(Tuple parts) {
+        var resolvers = new TreeMap<String, String>();
+        for (int i = 2; i < parts.size(); i++) {
+            resolvers.put(parts.tuple(i).string(0), parts.tuple(i).string(1));
+        }
+        return new Provenance(
+                parts.isNull(0) ? Optional.empty() : Optional.of(parts.string(0)),
+                parts.isNull(1) ? Optional.empty() : Optional.of(parts.stamp(1)),
+                resolvers);
     }
 
     /** The actor of a commit, and those of the commits that it merges. */
@@ -301,15 +338,20 @@ public final class CommitCodec {
     }
 
     /**
-     * The value of a log entry with another message, other counts, and perhaps other inline keys.
+     * The value of a log entry with another message, counts and provenance, and perhaps other
+     * inline keys.
      */
     public static byte[] edited(
-            Entry entry, String message, Counts counts, Optional<byte[]> inline) {
+            Entry entry,
+            String message,
+            Counts counts,
+            Provenance provenance,
+            Optional<byte[]> inline) {
         var fields = new ArrayList<@Nullable Object>(entry.tuple().elements());
         fields.set(1, message);
         fields.set(4, encode(counts));
         inline.ifPresent(keys -> fields.set(CHANGES, keys));
-        return Tuple.ofAll(fields).encode();
+        return with(Tuple.ofAll(fields), provenance).encode();
     }
 
     /** Encodes changed keys as one chunk, whatever their size. */

@@ -8,10 +8,12 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,14 +28,15 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
     /** A date includes its whole day. */
     private static final Duration DAY = Duration.ofDays(1);
 
+    private static final int LOG_PAGE = 100;
+
     /**
      * Resolves an address.
      *
      * @param now a reader of the newest state
      */
     public static ResolvedView resolve(Reader now, GraphContext context, ViewAddress address) {
-        return exact(now, context.id(), address, context.environment().clock())
-                .readable(now, context);
+        return exact(now, context, address).readable(now, context);
     }
 
     /**
@@ -41,8 +44,10 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
      * backfills add entries after it without a commit of their own.
      */
     public static ResolvedView forReading(Reader now, GraphContext context, ViewAddress address) {
-        ResolvedView exact = exact(now, context.id(), address, context.environment().clock());
-        return address instanceof ViewAddress.AtCommit
+        ResolvedView exact = exact(now, context, address);
+        return (address instanceof ViewAddress.AtCommit
+                        || address instanceof ViewAddress.Ancestor
+                        || address instanceof ViewAddress.Abbreviated)
                 ? exact.newest(now, context)
                 : exact.readable(now, context);
     }
@@ -80,15 +85,81 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
                 .orElse(now.stamp());
     }
 
-    private static ResolvedView exact(Reader now, GraphId graph, ViewAddress address, Clock clock) {
+    /** The commit that an address names. A complete commit id is returned without a read. */
+    public static CommitTimestamp commit(Reader now, GraphContext context, ViewAddress address) {
+        return address instanceof ViewAddress.AtCommit(CommitTimestamp commit)
+                ? commit
+                : ancestor(now, context, new ViewAddress.Ancestor(address, 0));
+    }
+
+    private static CommitTimestamp ancestor(
+            Reader now, GraphContext context, ViewAddress.Ancestor address) {
+        ResolvedView view = exact(now, context, address.of());
+        int remaining = address.steps() + 1;
+        for (Segment segment = context.lineage(view.branch, view.at);
+                segment != null;
+                segment = segment.base()) {
+            var keys = new BranchKeys(context.id(), segment.branch());
+            KeyRange range = keys.log().before(keys.commit(segment.upTo().min(view.at).next()));
+            while (true) {
+                List<Reader.Entry> page =
+                        now.scan(range, Math.min(remaining, LOG_PAGE), Reader.Direction.DESCENDING);
+                if (page.isEmpty()) {
+                    break;
+                }
+                remaining -= page.size();
+                if (remaining == 0) {
+                    return CommitCodec.stamp(page.getLast().key());
+                }
+                range = range.before(page.getLast().key());
+            }
+        }
+        throw HedgerowException.of(
+                Failure.COMMIT_NOT_FOUND,
+                "Unknown revision '%s': the log of '%s' ends at %2$s~%d"
+                        .formatted(
+                                address, address.of(), Math.max(0, address.steps() - remaining)));
+    }
+
+    private static ViewAddress expanded(
+            Reader now, GraphId graph, ViewAddress.Abbreviated address) {
+        var main = new BranchKeys(graph, BranchRecord.MAIN);
+        List<CommitTimestamp> commits =
+                CommitTimestamp.expand(
+                                address.id(),
+                                BranchRecord.read(now, graph, Branch.MAIN).created(),
+                                now.stamp())
+                        .filter(each ->
+                                now.get(main.commit(each)).isPresent()
+                                        || now.get(GraphKeys.commitBranch(graph, each)).isPresent())
+                        .toList();
+        if (commits.isEmpty()) {
+            throw noCommit(address.id());
+        }
+        if (commits.size() > 1) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The commit id %s is ambiguous: use one of %s"
+                            .formatted(address.id(), commits));
+        }
+        return address.branch()
+                .<ViewAddress>map(name -> new ViewAddress.AtTimestamp(name, commits.getFirst()))
+                .orElseGet(() -> new ViewAddress.AtCommit(commits.getFirst()));
+    }
+
+    private static ResolvedView exact(Reader now, GraphContext context, ViewAddress address) {
+        GraphId graph = context.id();
         return switch (address) {
+            case ViewAddress.Ancestor ancestor ->
+                    exact(now, context, new ViewAddress.AtCommit(ancestor(now, context, ancestor)));
+            case ViewAddress.Abbreviated id -> exact(now, context, expanded(now, graph, id));
             case ViewAddress.Head head ->
                     new ResolvedView(BranchRecord.readable(now, graph, head.branch()), now.stamp());
             case ViewAddress.AtCommit atCommit ->
                     new ResolvedView(branchOf(now, graph, atCommit.commit()), atCommit.commit());
             case ViewAddress.AtTime at -> {
                 BranchRecord branch = BranchRecord.readable(now, graph, at.branch());
-                CommitTimestamp stamp = stamp(now, at.time(), clock);
+                CommitTimestamp stamp = stamp(now, at.time(), context.environment().clock());
                 checkExists(now, graph, stamp);
                 yield new ResolvedView(branch, stamp);
             }
@@ -145,7 +216,11 @@ public record ResolvedView(BranchRecord branch, CommitTimestamp at) {
                 return branch.get();
             }
         }
-        throw HedgerowException.of(
+        throw noCommit(commit.toString());
+    }
+
+    private static HedgerowException noCommit(String commit) {
+        return HedgerowException.of(
                 Failure.COMMIT_NOT_FOUND,
                 "The graph has no commit %s, or its branch was deleted".formatted(commit));
     }

@@ -357,7 +357,7 @@ final class ReadTools {
 
     private static Map<String, Object> commit(Object commit) {
         Map<?, ?> all = (Map<?, ?>) commit;
-        var shown = fields(all, "commit", "branch", "at", "actor", "message");
+        var shown = fields(all, "commit", "branch", "at", "actor", "author", "message");
         shown.put("changes", brief(all));
         shown.put("merged", list(all, "merged").stream().map(ReadTools::commit).toList());
         return shown;

@@ -148,7 +148,9 @@ final class WriteTools {
                                 call.optional("ttl_seconds")
                                         .or(() -> call.optional("delete_on_merge"))
                                         .isPresent());
-        var body = new History.CreateBranch(call.text("name"), call.optional("from"), lifetime);
+        var body =
+                new History.CreateBranch(
+                        Optional.of(call.text("name")), call.optional("from"), lifetime);
         Map<String, Object> branch =
                 call.send(
                         BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(call.graph(), body));

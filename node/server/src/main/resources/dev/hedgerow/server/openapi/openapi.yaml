@@ -379,6 +379,21 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/NodeHistory"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/blame:
+    get:
+      tags: [Row]
+      operationId: blame
+      description: "Shows the author, commit and review of each value of a node or relationship."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: type, in: query, required: true, description: "A node type, label or relationship type", schema: {type: string}}
+        - {name: key, in: query, description: "The key of a node, or the key or element id of one of several relationships between the same nodes", schema: {type: string}}
+        - {name: from, in: query, description: "For a relationship, the key of its source", schema: {type: string}}
+        - {name: to, in: query, description: "For a relationship, the key of its target", schema: {type: string}}
+        - {name: at, in: query, description: "A view. Default: `main`.", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Blame"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/find:
     post:
       tags: [Row]
@@ -2580,6 +2595,14 @@ components:
         message: {type: string, maxLength: 4096, description: "Of its commit"}
         leaseMs: {type: integer, minimum: 100, maximum: 300000, description: "How long it lives after the arrival or the end of a request, also during a statement. Default: 30,000."}
       additionalProperties: false
+    Blame:
+      description: "Who wrote each value of a node or relationship."
+      type: object
+      required: [graph, commit, values]
+      properties:
+        graph: {type: string}
+        commit: {type: string, description: "The commit that was read"}
+        values: {type: array, items: {$ref: "#/components/schemas/ValueOrigin"}}
     Blocker:
       description: "An operation for which another one waits."
       type: object
@@ -3015,9 +3038,8 @@ components:
     CreateBranch:
       description: "A request to create a branch."
       type: object
-      required: [name]
       properties:
-        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Default: one that the caller may create, such as `draft/3f9c0a1b7d2e` after the branch prefix of its token"}
         from: {type: string, description: "A view. Default: `main`."}
         lifetime: {$ref: "#/components/schemas/Lifetime", description: "Default: that of its prefix in the rules of the graph, or none"}
       additionalProperties: false
@@ -3253,7 +3275,7 @@ components:
         id: {type: string}
         text: {type: string, description: "Its first 2,000 characters"}
         at: {type: string, format: date-time}
-        author: {type: string, description: "Absent if that is the caller"}
+        author: {type: string, description: "Absent if that is the caller; `(unknown)` if blame finds none"}
         scope: {type: string}
         when: {type: string}
         pinned: {type: boolean}
@@ -3909,7 +3931,7 @@ components:
     NodeChange:
       description: "A commit that changed a node."
       type: object
-      required: [commit, branch, at, actor, message, changes, merged, mergedTruncated]
+      required: [commit, branch, at, actor, message, changes, merged, mergedTruncated, blame]
       properties:
         commit: {type: string}
         branch: {type: string, description: "The branch of the commit"}
@@ -3919,6 +3941,8 @@ components:
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The change of the node"}
         merged: {type: array, items: {$ref: "#/components/schemas/NodeChange"}, description: "For a merge, up to 20 changes on other branches that it contains, newest first"}
         mergedTruncated: {type: boolean, description: "Whether it contains more"}
+        author: {type: string, description: "Who wrote all of the change, whereas the actor of a merge only merged it. Absent if several did, if that is unknown, and within `merged`."}
+        blame: {type: array, items: {$ref: "#/components/schemas/ValueOrigin"}, description: "Who wrote each part of the change; empty within `merged`"}
     NodeHistory:
       description: "A page of commits that changed one node, newest first, each with this change."
       type: object
@@ -5238,6 +5262,20 @@ components:
       properties:
         users: {type: array, items: {$ref: "#/components/schemas/User"}}
         next: {type: string}
+    ValueOrigin:
+      description: "Who wrote a value. The author, commit, time and message are absent if they are unknown."
+      type: object
+      required: [kind, name]
+      properties:
+        kind: {type: string, enum: [entity, label, property], description: "`entity` stands for the creation or deletion of the node or relationship"}
+        name: {type: string, description: "Of the label or property; empty for the entity"}
+        text: {type: string, description: "The value of a property in short, safe to print"}
+        author: {type: string, description: "The actor of the commit, or who entered the value to resolve a conflict"}
+        commit: {type: string, description: "The commit that wrote the value. Its branch may have been deleted."}
+        at: {type: string, format: date-time}
+        message: {type: string, description: "The first line of its message, cut to 72 characters"}
+        merge: {type: string, description: "The last merge that brought the value"}
+        review: {type: string, description: "The last review that the value passed on its way"}
     Version:
       description: "The versions of the server and its parts."
       type: object

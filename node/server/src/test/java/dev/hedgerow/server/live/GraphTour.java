@@ -106,6 +106,7 @@ public final class GraphTour {
                         .replace("{tag}", "v1")
                         .replace("{type}", "Town")
                         .replace("{key}", "A")
+                        .replace("/blame", "/blame?type=Town&key=A")
                         .replace("{name}", "one");
         Answer answer =
                 server.ask(

@@ -98,7 +98,11 @@ final class GraphCheck {
                                 parent.equals(head)
                                         && !request.before().head(parent).isAfter(branch.fork())
                                         && branch.created().isAfter(branch.fork());
-                        case ViewAddress.AtTime _, ViewAddress.AtTimestamp _ -> false;
+                        case ViewAddress.AtTime _,
+                                ViewAddress.AtTimestamp _,
+                                ViewAddress.Ancestor _,
+                                ViewAddress.Abbreviated _ ->
+                                false;
                     };
             InvariantViolation.unless(right, "%s made %s", request, branch);
         }

@@ -74,6 +74,7 @@ class TokenScopeTest {
                         .replace("{dataset}", "none")
                         .replace("{transaction}", "none.bWFpbg")
                         .replace("{type}", "Town")
+                        .replace("/blame", "/blame?type=Town&key=A")
                         .replace("{key}", "A")
                         .replace("{operation}", secretOperation)
                         .replace("{name}", graph)

@@ -304,7 +304,7 @@ final class CommandLineTest {
                 revert g --to v1 --if-head %third --message back
                 schema apply g %dir/unique.pg --yes
                 revert g --to v1 --preview => Would drop
-                revert g --to v1 => Reverted the schema.*schema: drop
+                revert g --to v1 => Reverted g@main to v1.*no row written.*schema: drop
                 tag delete g v1
                 graph dump g %dir/g.dump
                 graph load-dump loaded %dir/g.dump

@@ -184,6 +184,46 @@ final class RevisionsTest {
         assertThat(server.get(graph + "/export?at=" + commit).code()).isEqualTo("history_gone");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void ancestorsAndAbbreviationsNameCommits(boolean open) {
+        create(open);
+        String commit = write("main", "Sencha");
+        String next = write("main", "Assam");
+        fork("dev", "main");
+        var _ = write("dev", "Matcha");
+        String abbreviated = "co_" + commit.substring(7);
+        for (String at :
+                List.of(
+                        "main~",
+                        "dev~2",
+                        "dev~1~1",
+                        next + "~1",
+                        abbreviated,
+                        "dev@" + abbreviated)) {
+            assertReadable(at, commit);
+        }
+        assertThat(server.get(graph + "/commits?on=main~3").body())
+                .contains("commit_not_found", "ends at main~2");
+        assertThat(server.get(graph + "/commits?on=main~x").code()).isEqualTo("invalid_request");
+        assertThat(server.get(graph + "/commits?on=co_zzzzzzzzz").code())
+                .isEqualTo("commit_not_found");
+        assertThat(server.post(graph + "/branches", Map.of("name", abbreviated)).code())
+                .isEqualTo("invalid_request");
+
+        String names = "MATCH (t:Tea) RETURN t.name ORDER BY t.name";
+        String review = ok(server.post(graph + "/reviews", Map.of("from", "dev"))).text("id");
+        ok(server.post(graph + "/cherry-pick", Map.of("commit", "dev")));
+        assertThat(server.get(graph + "/reviews/" + review).text("state")).isEqualTo("open");
+        assertThat(column("main~", names)).containsExactly("Assam", "Sencha");
+        for (int retry = 0; retry < 2; retry++) {
+            ok(server.post(graph + "/revert", Map.of("commit", "main~1"), "Idempotency-Key", name));
+        }
+        assertThat(column("main", names)).containsExactly("Matcha", "Sencha");
+        ok(server.post(graph + "/release", Map.of("action", "promote", "commit", abbreviated)));
+        assertThat(column("main", names)).containsExactly("Sencha");
+    }
+
     @Test
     void tagKeepsACommitThatWasOlderThanTheRetentionAlready() {
         create(true);

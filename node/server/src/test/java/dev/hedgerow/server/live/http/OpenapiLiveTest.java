@@ -340,6 +340,7 @@ class OpenapiLiveTest {
             recorded("changeBranch", server.ask(server.token(), "PUT", path, open));
             var row = Map.of("type", "Town", "data", Map.of("code", "D"));
             server.post(graph + "/mutate", Map.of("on", "try", "ops", List.of(row)));
+            recorded("blame", server.get(graph + "/blame?type=Town&key=D&at=try"));
             recorded("nodeHistory", server.get(graph + "/nodes/Town/D/history?on=try"));
             reviews(graph);
             var merge = Map.of("from", "try");

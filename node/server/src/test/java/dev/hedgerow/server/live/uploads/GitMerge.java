@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param merged the files without a conflict
  */
-record GitMerge(Map<String, String> merged, Set<String> conflicts) {
+public record GitMerge(Map<String, String> merged, Set<String> conflicts) {
     static GitMerge of(
             Path repository,
             Map<String, String> base,
@@ -73,7 +73,8 @@ record GitMerge(Map<String, String> merged, Set<String> conflicts) {
         return result;
     }
 
-    private static List<String> git(Path repository, String input, String... arguments)
+    /** Runs git on a bare repository, and returns the lines of its output. */
+    public static List<String> git(Path repository, String input, String... arguments)
             throws IOException, InterruptedException {
         Process git =
                 new ProcessBuilder(

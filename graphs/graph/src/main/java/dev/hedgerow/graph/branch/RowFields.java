@@ -1,0 +1,69 @@
+package dev.hedgerow.graph.branch;
+
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ValueOrigin.Field;
+import dev.hedgerow.graph.ValueOrigin.Kind;
+import dev.hedgerow.graph.branch.ValueOrigins.Part;
+import dev.hedgerow.graph.merge.value.OpenMerge;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Property;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Splits the rows of typed and open graphs into the fields that blame reports. */
+final class RowFields {
+    private RowFields() {}
+
+    static EntityType type(Change change) {
+        return switch (change) {
+            case Change.OfNode node -> node.after().or(node::before).orElseThrow().type();
+            case Change.OfEdge edge -> edge.after().or(edge::before).orElseThrow().type();
+        };
+    }
+
+    /** The fields in which two versions differ. A version is null if the row does not exist. */
+    static Map<Field, Part> differing(
+            EntityType type,
+            @Nullable Map<Integer, Object> before,
+            @Nullable Map<Integer, Object> after) {
+        var fields = new LinkedHashMap<Field, Part>();
+        fields.put(Field.ENTITY, new Part(Optional.empty(), row -> row != null));
+        if (OpenRow.isOpen(type)) {
+            Stream.concat(Stream.ofNullable(after), Stream.ofNullable(before))
+                    .forEach(row -> addOpen(fields, OpenRow.of(row), type instanceof NodeType));
+        } else {
+            // Numbers outlast renames.
+            for (Property each : type.properties()) {
+                fields.put(
+                        new Field(Kind.PROPERTY, each.name()),
+                        new Part(
+                                Optional.of(each.name()),
+                                row -> row == null ? null : row.get(each.number())));
+            }
+        }
+        fields.values().removeIf(part -> Objects.equals(part.apply(before), part.apply(after)));
+        return fields;
+    }
+
+    private static void addOpen(Map<Field, Part> fields, OpenRow version, boolean isNode) {
+        for (String label : isNode ? version.labels() : List.<String>of()) {
+            fields.put(
+                    new Field(Kind.LABEL, label),
+                    new Part(
+                            Optional.empty(),
+                            row -> row != null && OpenRow.of(row).labels().contains(label)));
+        }
+        for (String name : version.properties().keySet()) {
+            fields.put(
+                    new Field(Kind.PROPERTY, name),
+                    new Part(Optional.of(name), row -> OpenMerge.properties(row).get(name)));
+        }
+    }
+}
