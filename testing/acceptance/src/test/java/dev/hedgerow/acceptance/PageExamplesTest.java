@@ -141,6 +141,23 @@ final class PageExamplesTest {
     }
 
     @Test
+    void tutorialForTeamsWorksAsWritten() throws IOException {
+        var examples = new ArrayList<Example>();
+        for (Example each : examples("docs/tutorial/team.md")) {
+            // The reader copies the merge command from the previous output.
+            String command =
+                    each.command()
+                            .replace("--since-last-review", "--since-last-review | tee shown")
+                            .replaceAll(
+                                    "(hedgerow review merge atlas 1 --if-from) .*",
+                                    "\\$(grep -o '$1 .* --if-decisions .*' shown)");
+            examples.add(new Example(each.line(), command, each.output()));
+        }
+        assertThat(examples).hasSizeGreaterThan(15);
+        assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
+    @Test
     void pageAboutSnapshotsWorksAsWritten(@TempDir Path files) throws IOException {
         var examples = new ArrayList<>(examples("docs/how-to/versions/snapshots.md"));
 

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PageExamples {
     private static final Pattern COMMAND =
-            Pattern.compile("(hedgerow|curl|printf|gzip|gunzip|export) .*|[A-Z]+=.*");
+            Pattern.compile(
+                    "(hedgerow|curl|printf|gzip|gunzip|export) .*|([A-Z]+|HEDGEROW_TOKEN)=.*");
 
     /** Parts of a shown output that differ from run to run. */
     private static final Pattern VARIABLE =
