@@ -3,9 +3,9 @@ package dev.hedgerow.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Commit.ValueOrigin;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.ValueOrigin;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.ModelMerge.Version;

@@ -1,6 +1,6 @@
 package dev.hedgerow.memory;
 
-import dev.hedgerow.graph.ValueOrigin;
+import dev.hedgerow.graph.Commit.ValueOrigin;
 import dev.hedgerow.schema.OpenRow;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

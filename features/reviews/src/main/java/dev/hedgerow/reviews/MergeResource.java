@@ -494,10 +494,11 @@ final class MergeResource {
             MergeRequest request,
             Gate gate,
             MergeRequest.Progress progress) {
+        MergeRequest reviewed = request.provenance(Commit.Provenance.ofReview(gate.review().id()));
         return turns.take(
                 graph.id(),
                 request.into(),
-                turn -> checked(principal, graph, request, gate, progress, turn));
+                turn -> checked(principal, graph, reviewed, gate, progress, turn));
     }
 
     private MergeOutcome checked(
@@ -533,7 +534,6 @@ final class MergeResource {
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
             MergeRequest ending =
                     request.ifHeads(heads)
-                            .provenance(Commit.Provenance.ofReview(review.id()))
                             .inCommit(
                                     request.inCommit()
                                             .andThen(

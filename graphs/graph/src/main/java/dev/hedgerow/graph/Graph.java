@@ -1,12 +1,14 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.Commit.ValueOrigin;
 import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
 import dev.hedgerow.graph.branch.EntityHistory;
 import dev.hedgerow.graph.branch.FeedReader;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.branch.RowFields;
 import dev.hedgerow.graph.branch.Tags;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.dataset.Importer;
@@ -635,7 +637,7 @@ public final class Graph {
                 graphContext,
                 address,
                 nodes,
-                new ValueOrigins.Part(
+                new RowFields.Part(
                         Optional.of(property), row -> row == null ? null : value.apply(row)));
     }
 

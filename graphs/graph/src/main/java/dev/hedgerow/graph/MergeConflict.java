@@ -68,7 +68,7 @@ public record MergeConflict(
      *
      * @param value for whole rows the {@link Node} or {@link Edge}; null for no value
      * @param commit the commit that set the value, also if a merge brought it here. It is empty if
-     *     that is unknown, and for a row that never existed. See {@link ValueOrigin#commit}.
+     *     that is unknown, and for a row that never existed. See {@link Commit.ValueOrigin#commit}.
      */
     public record Side(@Nullable Object value, Optional<Commit> commit) {
         /** A side whose commit is not known yet. */

@@ -1,9 +1,8 @@
 package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.ValueOrigin.Field;
-import dev.hedgerow.graph.ValueOrigin.Kind;
-import dev.hedgerow.graph.branch.ValueOrigins.Part;
+import dev.hedgerow.graph.Commit.ValueOrigin.Field;
+import dev.hedgerow.graph.Commit.ValueOrigin.Kind;
 import dev.hedgerow.graph.merge.value.OpenMerge;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -14,12 +13,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Splits the rows of typed and open graphs into the fields that blame reports. */
-final class RowFields {
+public final class RowFields {
     private RowFields() {}
+
+    /**
+     * A part of a row, such as one property or all values.
+     *
+     * @param property its name, if it is one
+     * @param reader gets null for a row that does not exist
+     */
+    public record Part(
+            Optional<String> property,
+            Function<@Nullable Map<Integer, Object>, @Nullable Object> reader) {
+        public @Nullable Object apply(@Nullable Map<Integer, Object> row) {
+            return reader.apply(row);
+        }
+    }
 
     static EntityType type(Change change) {
         return switch (change) {

@@ -2,10 +2,11 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Commit.ValueOrigin;
+import dev.hedgerow.graph.Commit.ValueOrigin.Field;
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.graph.ValueOrigin;
-import dev.hedgerow.graph.ValueOrigin.Field;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.branch.RowFields.Part;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,20 +63,6 @@ public final class ValueOrigins implements AutoCloseable {
     public record State(BranchRecord branch, CommitTimestamp at) {
         private State before(CommitTimestamp commit) {
             return new State(branch, new CommitTimestamp(commit.value() - 1));
-        }
-    }
-
-    /**
-     * A part of a row, such as one property or all values.
-     *
-     * @param property its name, if it is one
-     * @param reader gets null for a row that does not exist
-     */
-    public record Part(
-            Optional<String> property,
-            Function<@Nullable Map<Integer, Object>, @Nullable Object> reader) {
-        public @Nullable Object apply(@Nullable Map<Integer, Object> row) {
-            return reader.apply(row);
         }
     }
 
