@@ -36,6 +36,46 @@ class Counts:
 
 
 @dataclass(frozen=True, slots=True)
+class ValueCount:
+    """A value and its frequency in a column."""
+
+    #: ``text`` for a string, which has no quotes
+    kind: Literal["text", "value"]
+    #: Ends in an ellipsis after 300 characters
+    text: str
+    rows: int
+    #: Whether it is at least ten times less frequent than the column's typical value
+    rare: bool
+    #: The id of the first row with a rare value; absent if the review is too large to select rows
+    change: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ColumnSummary:
+    """The values of one property in the rows of a group, after the change or before the deletion.
+    """
+
+    #: The rows that it describes: empty for the group's own, the type of the relationships that
+    #: accompany its nodes, or ``old`` or ``new`` for the halves of moves
+    scope: str
+    name: str
+    #: False if ``name`` is ``node``, ``source``, ``target`` or ``labels`` of the row itself
+    property: bool
+    #: The number of rows that have it
+    rows: int
+    #: The number of rows in its scope
+    total: int
+    #: Most frequent first. Above 30 distinct values, only the most frequent and the rare ones.
+    values: tuple[ValueCount, ...]
+    #: The number of distinct values; absent if they were not counted
+    distinct: int | None = None
+    #: The smallest number, if it has numbers
+    min: str | None = None
+    #: The largest number
+    max: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class ChangedEntity:
     """A changed node of an open graph."""
 

@@ -10,19 +10,31 @@ from ._display import plain, plain_lines
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .errors import InvalidRequestError
-from .models import Change, Commit, Conflict, Counts, Diff, Review, ReviewEvent, counts_text
+from .models import (
+    Change,
+    ColumnSummary,
+    Commit,
+    Conflict,
+    Counts,
+    Diff,
+    Review,
+    ReviewEvent,
+    counts_text,
+)
 from .operation import await_written
 
 
 @dataclass(frozen=True, slots=True)
 class ChangeGroup:
-    """A node with its relationships, the same change of many rows, or one row."""
+    """A node with its relationships, a move, the same change of many rows, or one row."""
 
     id: str
     op: Literal["insert", "update", "delete"]
     rows: int
     samples: tuple[Change, ...]
     text: str
+    moved: bool = False
+    columns: tuple[ColumnSummary, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, repr=False)
@@ -115,6 +127,7 @@ class Reviews:
         if_from: str,
         reason: str = "",
         with_dependents: bool = False,
+        split_moves: bool = False,
     ) -> str:
         """Takes groups or rows out of a review. Returns the commit to merge, for ``if_from``.
 
@@ -124,19 +137,24 @@ class Reviews:
             if_from: The commit of the branch that you have seen.
             reason: For the author.
             with_dependents: Lets the rows go too that cannot stay without these.
+            split_moves: Proceeds even if this leaves out only half of a moved relationship.
         """
         body = {"ids": ids, "ifFrom": if_from, "reason": reason, "withDependents": with_dependents}
+        body["splitMoves"] = split_moves
         if isinstance(review, Review) and review.effect and review.effect.from_commit == if_from:
             body["ifDecisions"] = review.effect.decisions
         call = Call("POST", self._path(_id(review), "leave-out"), body=body, key=new_key())
         result = self._transport.json(call)
-        if "commit" not in result:
-            raise InvalidRequestError(
-                f"Other rows depend on these: {'; '.join(result['changes'])}",
-                code="invalid_request",
-                fix="pass with_dependents=True",
-            )
-        return str(result["commit"])
+        if "commit" in result:
+            return str(result["commit"])
+        if result["dependents"] and not with_dependents:
+            problem, rows = "Other rows depend on these", result["changes"]
+            fix = "pass with_dependents=True"
+        else:
+            problem, rows = "These may be the other halves of moves", result["counterparts"]
+            fix = "add their ids, or pass split_moves=True to keep them in the review"
+        listed = "; ".join(f"{row['id']} {row['text']}" for row in rows)
+        raise InvalidRequestError(f"{problem}: {listed}", code="invalid_request", fix=fix)
 
     def conflicts(self, review: Review | int | str) -> list[Conflict]:
         """The conflicts that have no decision."""

@@ -259,7 +259,7 @@ await step("a reviewer leaves a group out by keyboard", async () => {
     await page.getByRole("link", { name: "bad", exact: true }).press("x");
     await page.keyboard.type("Not true");
     await page.keyboard.press("Enter");
-    await page.getByRole("alert").getByText(`"<b>good</b>" -KNOWS-> B "bad"`).waitFor();
+    await page.getByRole("alert").getByText("A <b>good</b> B bad KNOWS").waitFor();
     await page.keyboard.press("Enter");
     await page.locator(".left-out", { hasText: "Not true" }).waitFor();
     await page.getByRole("button", { name: "Merge 27 changes" }).waitFor();
@@ -286,9 +286,10 @@ await step("rows of one label are a table, and rebuilt rows are one line", async
     const row = (name) => page.getByRole("row").filter({ has: page.getByRole("link", { name, exact: true }) });
     assert.deepEqual(await row("g3").locator(".changed-cell").allTextContents(), ["3 → 30"]);
     assert.deepEqual(await row("g3").locator("td.faint").allTextContents(), ["old"]);
-    await page.getByRole("button", { name: "Show 57 more" }).press("Enter");
-    await page.getByRole("button", { name: "Show 10 more" }).press("Enter");
-    await page.getByRole("group", { name: "Rows of H" }).getByRole("row").nth(60).waitFor();
+    await page.getByRole("button", { name: "Browse all" }).last().press("Enter");
+    await page.getByRole("button", { name: "Next", exact: true }).press("Enter");
+    await page.getByText("Rows 51–60 of 60").waitFor();
+    assert.equal(await page.getByRole("group", { name: "Rows of H" }).getByRole("link").count(), 10);
     await row("g3").getByRole("link").press("x");
     await page.keyboard.press("Enter");
     await page.getByRole("button", { name: "Merge 62 changes" }).waitFor();

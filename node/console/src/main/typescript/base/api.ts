@@ -315,7 +315,7 @@ export interface ChangeGraphs {
     after?: string;
 }
 
-/** A created or deleted node with its relationships, the same change of many rows, or any other row alone. */
+/** A created or deleted node with its relationships, a moved relationship, the same change of many rows, or any other row alone. */
 export interface ChangeGroup {
     id: string;
     op: "insert" | "update" | "delete";
@@ -325,15 +325,19 @@ export interface ChangeGroup {
     many: boolean;
     /** Whether its rows were deleted and created again with the same element id and equal values. This group comes first, has no samples, and is not in the summary. */
     recreated: boolean;
+    /** Whether its rows are pairs: a deleted relationship, then the one that replaces it */
+    moved: boolean;
     /** What it does; absent for one row */
     title?: string;
     /** Its first rows, whose `before` and `data` lack the vectors */
     samples: Change[];
-    /** A line each about the rows that are no samples: the distinct values of each property, or how many are unread */
-    values: string[];
-    /** The title, the samples and the values, on several lines */
+    /** A summary of each property, if the group has more rows than samples or is `many` */
+    columns: ColumnSummary[];
+    /** The number of values in properties beyond the limit of 1,000 columns */
+    unlistedValues: number;
+    /** The title, the samples and the columns, formatted for a terminal */
     text: string;
-    /** In a memory, in place of title, samples and values */
+    /** In a memory, in place of title, samples and columns */
     entry?: ReviewEntry;
 }
 
@@ -351,6 +355,17 @@ export interface ChangeGroupPage {
 export interface ChangeLeader {
     node: string;
     group?: number;
+}
+
+/** Identifies a changed row without its properties. */
+export interface ChangeOutline {
+    id: string;
+    op: "insert" | "update" | "delete";
+    label: string;
+    /** The node, or the source and the target of a relationship */
+    nodes: Caption[];
+    /** The row on one line, formatted for a terminal */
+    text: string;
 }
 
 /** A request of a user to change the own password. */
@@ -515,6 +530,27 @@ export interface ColumnChoice {
     leftOut?: boolean;
 }
 
+/** The values of one property in the rows of a group, after the change or before the deletion. */
+export interface ColumnSummary {
+    /** The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves */
+    scope: string;
+    name: string;
+    /** False if `name` is `node`, `source`, `target` or `labels` of the row itself */
+    property: boolean;
+    /** The number of rows that have it */
+    rows: number;
+    /** The number of rows in its scope */
+    total: number;
+    /** The number of distinct values; absent if they were not counted */
+    distinct?: number;
+    /** Most frequent first. Above 30 distinct values, only the most frequent and the rare ones. */
+    values: ValueCount[];
+    /** The smallest number, if it has numbers */
+    min?: string;
+    /** The largest number */
+    max?: string;
+}
+
 /** One commit of a branch. */
 export interface Commit {
     commit: string;
@@ -607,6 +643,10 @@ export interface Conflict {
     id: string;
     /** The row. Repeat it in a resolution. */
     entity: string;
+    /** The stored type of the row */
+    type: string;
+    /** As text: the key of a node, or those of a relationship's source and target, followed by its own if it has one */
+    keys: string[];
     /** In an open graph, the entity for people */
     caption?: string;
     /** `duplicate` has no resolution: its nodes must be unified */
@@ -1323,17 +1363,23 @@ export interface LeaveOut {
     withDependents?: boolean;
     /** Whether the facts are also erased from all commits and files. The ids must be those of at most 20 entries that are `erasable`. */
     erase?: boolean;
+    /** Whether to proceed although this may leave out only half of a moved relationship. With `withDependents`, the moves that the review has paired still stay whole. */
+    splitMoves?: boolean;
 }
 
 /** The result of a request to leave rows out. */
 export interface LeaveOutResult {
-    /** The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if there are dependents that were not allowed to go */
+    /** The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if nothing was left out, because the request needs `withDependents` or `splitMoves` */
     commit?: string;
     /** With the dependents */
     rows: number;
     dependents: number;
-    /** The first 100 dependents, a line each */
-    changes: string[];
+    /** The first 100 dependents */
+    changes: ChangeOutline[];
+    /** The number of relationships that stay in the review, although each may be the other half of a move that is left out */
+    counterpartCount: number;
+    /** The first 100 of them */
+    counterparts: ChangeOutline[];
     /** The ids of the operations that erase the facts; none for a repeated request */
     erasures: string[];
 }
@@ -3221,6 +3267,19 @@ export interface User {
 export interface UserPage {
     users: User[];
     next?: string;
+}
+
+/** A value and its frequency in a column. */
+export interface ValueCount {
+    /** `text` for a string, which has no quotes */
+    kind: "text" | "value";
+    /** Ends in an ellipsis after 300 characters */
+    text: string;
+    rows: number;
+    /** Whether it is at least ten times less frequent than the column's typical value */
+    rare: boolean;
+    /** The id of the first row with a rare value; absent if the review is too large to select rows */
+    change?: string;
 }
 
 /** Who wrote a value. The author, commit, time and message are absent if they are unknown. */

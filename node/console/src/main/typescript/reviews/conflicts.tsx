@@ -18,11 +18,11 @@ import { Text, escaped } from "./text";
 const PROPERTIES = 6;
 const SIDES: Take[] = ["base", "ours", "theirs"];
 
-/** Type and key of the row: the node writes `Part[BR-2041]`. */
-function entity(conflict: Conflict): [string, string] {
-    const [, type, key] = /^([^[]+)\[(.*)\]$/s.exec(conflict.entity) ?? [];
-    return type !== undefined && key !== undefined ? [type, key] : [conflict.entity, ""];
-}
+/** The type of the row, and the key of its node or the ends of its relationship. */
+const entity = ({ type, keys: [first = "", target, own] }: Conflict): [string, string] => [
+    type,
+    target === undefined ? first : `${first} → ${target}${own ? ` (${own})` : ""}`,
+];
 
 /** The value of a side. For a whole row it is the row, or that it was deleted. */
 function shown(conflict: Conflict, value: Json): ReactNode {

@@ -1,13 +1,14 @@
 /** The changes of a review in groups, of which a reviewer can leave some out. */
-import { type FormEvent, useState } from "react";
-import type { Change, ChangeGroup, Diff, LeaveOutResult, Review, ReviewEntry } from "../base/api";
+import { type FormEvent, useEffect, useState } from "react";
+import type { Change, ChangeGroup, ChangeOutline, Diff, LeaveOutResult, Review, ReviewEntry } from "../base/api";
 import { count, plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
+import { ColumnSummaries } from "./columns";
 import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
 import { Entries, EntryTexts } from "./entries";
-import { ChangeRow, LeaveOutButton, type RowOptions, Sign } from "./row";
+import { ChangeRow, Ends, LeaveOutButton, type RowOptions, Sign } from "./row";
 import { ChangeTable, ROWS_MIN, tableKey } from "./table";
 
 /** Splits a list by a key, in the order in which the keys first occur. */
@@ -17,55 +18,82 @@ function partition<T>(all: T[], key: (each: T) => string): [string, T[]][] {
     return [...parts];
 }
 
-/** The node gives each of many values a line of its own, for a terminal. */
-const joined = (values: string[]): string[] =>
-    values.join("\n").replaceAll(":\n  ", ": ").replaceAll("\n  ", ", ").split("\n");
-
-function Group({ group, seen, options }: { group: ChangeGroup; seen: Seen; options: RowOptions }) {
-    const { id, op, many, recreated, title, samples } = group;
-    const [isClicked, setClicked] = useState(false);
-    // a table that fits on one page says more than the distinct values of its columns
-    const isOpen = isClicked || (many && !recreated && samples.length < group.rows && group.rows <= CHANGES);
-    const all = useGroupRows(seen, id, isOpen);
-    const rows = all.data?.pages.flatMap((page) => page.changes) ?? samples;
-    const left = group.rows - rows.length;
-    const more = left > 0 && (
-        <Button
-            small
-            data-row
-            className="more-rows"
-            onClick={() => (isOpen ? void all.fetchNextPage({ cancelRefetch: false }) : setClicked(true))}
-        >
-            {all.isFetching ? "Reading …" : rows.length === 0 ? "Show them" : `Show ${count(left)} more`}
-        </Button>
+/** The samples of a group, or one page of its rows, with the buttons that lead to the others. */
+function usePage(group: ChangeGroup, seen: Seen) {
+    const { id, many, recreated, samples } = group;
+    const [chosen, setChosen] = useState<number | null>(null);
+    const isOpen = chosen !== null || (many && !recreated && samples.length < group.rows && group.rows <= CHANGES);
+    const { data, error, hasNextPage, isFetching, fetchNextPage } = useGroupRows(seen, id, isOpen);
+    const pages = data?.pages ?? [];
+    // After a leave-out, this also returns to the page that the reviewer was reading.
+    useEffect(() => {
+        if (hasNextPage && !isFetching && !error && pages.length <= (chosen ?? 0)) {
+            void fetchNextPage({ cancelRefetch: false });
+        }
+    });
+    const index = Math.min(chosen ?? 0, pages.length - 1);
+    const rows = pages[index]?.changes ?? samples;
+    const skipped = pages.slice(0, index).reduce((sum, page) => sum + page.changes.length, 0);
+    const pager = rows.length < group.rows && (
+        <div className="group-pager">
+            {(data || (many && !recreated)) && (
+                <span className="muted">
+                    Rows {count(skipped + 1)}–{count(skipped + rows.length)} of {count(group.rows)}
+                </span>
+            )}
+            {data && (
+                <Button small disabled={index === 0} onClick={() => setChosen(index - 1)}>
+                    Previous
+                </Button>
+            )}
+            <Button small data-row disabled={data && !pages[index]!.next} onClick={() => setChosen(index + 1)}>
+                {data ? "Next" : isFetching ? "Loading …" : many ? "Browse all" : "Show relationships"}
+            </Button>
+        </div>
     );
+    return { rows, pager, error };
+}
+
+function Group({ group, seen, options: given }: { group: ChangeGroup; seen: Seen; options: RowOptions }) {
+    const { id, op, many, moved, recreated, title } = group;
+    const { rows, pager, error } = usePage(group, seen);
+    const { leaveOut } = given;
+    const options = { ...given, leaveOut: leaveOut && ((row: string, what: string) => leaveOut(row, what, moved)) };
+    const summary = <ColumnSummaries {...{ group, seen, options }} />;
     return (
         <div className="change-group">
-            {many && (
+            {(many || moved) && (
                 <div className="change-row">
                     <Sign op={op} />
                     <div className="change-head">
                         {recreated ? <span className="muted">{title}</span> : <b>{title}</b>}
-                        {rows.length === 0 && more}
                     </div>
-                    {options.leaveOut && <LeaveOutButton what={title!} onClick={() => options.leaveOut!(id, title!)} />}
+                    {leaveOut && <LeaveOutButton what={title!} onClick={() => leaveOut(id, title!)} />}
                 </div>
             )}
-            {many
-                ? partition(rows, tableKey).map(([key, changes]) => (
-                      <ChangeTable key={key} changes={changes} options={options} />
-                  ))
-                : rows.map((change, index) => (
-                      <ChangeRow
-                          key={change.view.id}
-                          change={change}
-                          options={options}
-                          group={index === 0 && title ? { id, title } : undefined}
-                      />
-                  ))}
-            {left > 0 && group.values.length > 0 && <Lines of={joined(group.values)} total={0} />}
-            {rows.length > 0 && more}
-            {all.error && <Failure error={all.error} />}
+            {many ? (
+                <>
+                    {summary}
+                    {pager}
+                    {partition(rows, moved ? () => id : tableKey).map(([key, changes]) => (
+                        <ChangeTable key={key} changes={changes} options={options} isSummarized />
+                    ))}
+                </>
+            ) : (
+                <>
+                    {rows.map((change) => (
+                        <ChangeRow
+                            key={change.view.id}
+                            change={change}
+                            options={options}
+                            group={change.view.nodes.length === 1 && title ? { id, title } : undefined}
+                        />
+                    ))}
+                    {pager && summary}
+                    {pager}
+                </>
+            )}
+            {error && <Failure error={error} />}
         </div>
     );
 }
@@ -94,8 +122,27 @@ function PlainGroups({ groups, seen, options }: { groups: ChangeGroup[]; seen: S
 interface Chosen {
     id: string;
     what: string;
+    isHalfOfMove: boolean;
     entry: ReviewEntry | undefined;
 }
+
+/** @param selectable whether each row has a checkbox that adds its id to the form */
+const Outlines = ({ of, total, selectable }: { of: ChangeOutline[]; total: number; selectable?: boolean }) => (
+    <ul className="outlines" tabIndex={0}>
+        {of.map(({ id, op, label, nodes }) => (
+            <li key={id}>
+                <label className="change-head">
+                    {selectable && <input type="checkbox" name="also" value={id} />}
+                    <Sign op={op} />
+                    <span>
+                        <Ends of={nodes} /> {nodes.length > 1 && <bdi className="muted">{label}</bdi>}
+                    </span>
+                </label>
+            </li>
+        ))}
+        {total > of.length && <li className="muted">and {count(total - of.length)} more</li>}
+    </ul>
+);
 
 function LeaveOutDialog({
     seen,
@@ -110,21 +157,33 @@ function LeaveOutDialog({
     onClose: () => void;
     onCommitted: () => void;
 }) {
-    const [dependents, setDependents] = useState<LeaveOutResult | null>(null);
+    const [ids, setIds] = useState([chosen.id]);
+    const [warning, setWarning] = useState<LeaveOutResult | null>(null);
     const [error, setError] = useState<Error | null>(null);
-    const { id, what, entry } = chosen;
+    const { what, entry, isHalfOfMove } = chosen;
     const send = async (event: FormEvent<HTMLFormElement>) => {
         event.preventDefault();
         const form = new FormData(event.currentTarget, (event.nativeEvent as SubmitEvent).submitter);
         const [reason, erase] = [form.get("reason"), form.has("erase")];
-        const body = { ids: [id], ifFrom: seen.fromCommit, reason, withDependents: dependents !== null, erase };
+        const added = form.getAll("also") as string[];
+        // Added rows can have dependents and counterparts that the reviewer has not seen yet.
+        const isConfirmed = warning !== null && added.length === 0;
+        const body = {
+            ids: [...ids, ...added],
+            ifFrom: seen.fromCommit,
+            reason,
+            erase,
+            withDependents: isConfirmed && !form.has("half"),
+            splitMoves: isConfirmed,
+        };
         const path = `${reviewPath(seen.graph, seen.review)}/leave-out`;
         const result = await request<LeaveOutResult>("POST", path, { body, key: newKey() });
         if (result.commit) {
             onClose();
             onCommitted();
         } else {
-            setDependents(result);
+            setIds(body.ids);
+            setWarning(result);
         }
     };
     const fail = (failure: Error) => {
@@ -160,18 +219,35 @@ function LeaveOutDialog({
                 )}
                 <label htmlFor="leave-out-reason">Why? {author} reads this.</label>
                 <input id="leave-out-reason" name="reason" maxLength={2000} autoFocus />
-                {dependents && (
+                {warning && warning.dependents > 0 && (
                     <div role="alert">
-                        <p>{plural(dependents.dependents, "other change")} cannot stay without it:</p>
-                        <Lines of={dependents.changes} total={unlisted(dependents.changes, dependents.dependents)} />
+                        <p>
+                            {isHalfOfMove && "This is half of a move. "}
+                            {plural(warning.dependents, "other change")} will be left out with it:
+                        </p>
+                        <Outlines of={warning.changes} total={warning.dependents} />
+                    </div>
+                )}
+                {warning && warning.counterpartCount > 0 && (
+                    <div role="alert">
+                        <p>
+                            This may be half of a moved relationship, so a node could end up with both relationships or
+                            neither. Select any of these to leave them out too:
+                        </p>
+                        <Outlines of={warning.counterparts} total={warning.counterpartCount} selectable />
                     </div>
                 )}
                 {entry?.kind === "fact" && <p className="muted">{consequence(entry, author)}</p>}
                 {error && <Failure error={error} />}
                 <div className="row">
                     <Button primary type="submit">
-                        {dependents ? `Leave out all ${count(dependents.rows)}` : "Leave out"}
+                        {warning && warning.rows > 1 ? `Leave out all ${count(warning.rows)}` : "Leave out"}
                     </Button>
+                    {isHalfOfMove && warning?.dependents === 1 && (
+                        <Button type="submit" name="half">
+                            Only this half
+                        </Button>
+                    )}
                     {entry?.erasable && (
                         <Button type="submit" name="erase" className="removed">
                             Leave out and erase
@@ -229,7 +305,8 @@ export function Groups({
         ...given,
         whole: async (change: Change) => (await request<Diff>("GET", changesPath(seen, change.view.id))).changes[0]!,
         leaveOut: mayMerge
-            ? (id: string, what: string) => setChosen({ id, what, entry: groups.find((each) => each.id === id)?.entry })
+            ? (id: string, what: string, isHalfOfMove = false) =>
+                  setChosen({ id, what, isHalfOfMove, entry: groups.find((each) => each.id === id)?.entry })
             : undefined,
     };
     // the button that had the focus goes with its row

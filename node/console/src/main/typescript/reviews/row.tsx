@@ -29,7 +29,7 @@ export interface RowOptions {
     /** Reads a row with its vectors, if the rows come without them. */
     whole?: (change: Change) => Promise<Change>;
     /** Asks to leave a row or a group out. */
-    leaveOut?: ((id: string, what: string) => void) | undefined;
+    leaveOut?: ((id: string, what: string, isHalfOfMove?: boolean) => void) | undefined;
     draw?: ((change: Change) => void) | undefined;
 }
 
@@ -58,6 +58,18 @@ const Name = ({ of }: { of: Caption }) => (
 const End = ({ of }: { of: Caption }) => (
     <>
         <bdi className="end-label">{of.label}</bdi> <Name of={of} />
+    </>
+);
+
+/** A node, or the source and the target of a relationship. */
+export const Ends = ({ of: [first, second] }: { of: Caption[] }) => (
+    <>
+        <End of={first!} />{" "}
+        {second && (
+            <>
+                <ArrowRight aria-label="to" /> <End of={second} />
+            </>
+        )}
     </>
 );
 
@@ -170,11 +182,7 @@ export function Subject({ change, options: { graph, from, schema, draw } }: { ch
             </Link>
         );
     }
-    const ends = (
-        <>
-            <End of={first} /> <ArrowRight aria-label="to" /> <End of={second} />
-        </>
-    );
+    const ends = <Ends of={change.view.nodes} />;
     return draw ? (
         <button type="button" data-row title="Draw this relationship" onClick={() => draw(change)}>
             {ends}

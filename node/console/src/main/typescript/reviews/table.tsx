@@ -1,4 +1,5 @@
 /** Changed rows of one label as a table, with a column for each property that any of them changes. */
+import { useState } from "react";
 import type { Change, ChangedField } from "../base/api";
 import { text } from "../base/values";
 import { ChangeRow, Cut, Field, LeaveOutButton, type RowOptions, Sign, Subject, Value, isQuery, rowKeys } from "./row";
@@ -61,11 +62,29 @@ function Row({ change, columns, options }: { change: Change; columns: string[]; 
     );
 }
 
-/** @param changes with one `tableKey` */
-export function ChangeTable({ changes, options }: { changes: Change[]; options: RowOptions }) {
+/**
+ * @param changes of one label
+ * @param isSummarized whether a summary shows the columns that are scrolled out of view. Without one, rows that do
+ *     not fit are listed.
+ */
+export function ChangeTable({
+    changes,
+    options,
+    isSummarized = false,
+}: {
+    changes: Change[];
+    options: RowOptions;
+    isSummarized?: boolean;
+}) {
+    const [overflows, setOverflows] = useState(false);
+    const watchWidth = (table: HTMLDivElement) => {
+        const observer = new ResizeObserver(() => table.scrollWidth > table.clientWidth && setOverflows(true));
+        observer.observe(table);
+        return () => observer.disconnect();
+    };
     const { op, view } = changes[0]!;
     const fields = new Map(changes.flatMap((each) => each.view.fields.map((field) => [columnKey(field), field])));
-    if (changes.length < ROWS_MIN || fields.size > COLUMNS_MAX || changes.some(isQuery)) {
+    if (overflows || changes.length < ROWS_MIN || fields.size > COLUMNS_MAX || changes.some(isQuery)) {
         return changes.map((each) => <ChangeRow key={each.view.id} change={each} options={options} />);
     }
     // the first column stands for the property that names every node
@@ -84,7 +103,13 @@ export function ChangeTable({ changes, options }: { changes: Change[]; options: 
         .filter((key) => fields.has(key) && key !== naming)
         .sort((one, other) => vectors(one) - vectors(other));
     return (
-        <div className="change-table" tabIndex={0} role="group" aria-label={`Rows of ${view!.label}`}>
+        <div
+            className="change-table"
+            ref={isSummarized ? undefined : watchWidth}
+            tabIndex={0}
+            role="group"
+            aria-label={`Rows of ${view!.label}`}
+        >
             <table>
                 <thead>
                     <tr>

@@ -83,19 +83,22 @@ public record ChangeView(
     public record Span(@Constraint(oneOf = {"keep", "insert", "delete"}) String op, String text) {}
 
     /**
-     * A created or deleted node with its relationships, the same change of many rows, or any other
-     * row alone.
+     * A created or deleted node with its relationships, a moved relationship, the same change of
+     * many rows, or any other row alone.
      *
      * @param rows the number of all its rows
      * @param many whether it has the same change of many rows
      * @param recreated whether its rows were deleted and created again with the same element id and
      *     equal values. This group comes first, has no samples, and is not in the summary.
+     * @param moved whether its rows are pairs: a deleted relationship, then the one that replaces
+     *     it
      * @param title what it does; absent for one row
      * @param samples its first rows, whose {@code before} and {@code data} lack the vectors
-     * @param values a line each about the rows that are no samples: the distinct values of each
-     *     property, or how many are unread
-     * @param text the title, the samples and the values, on several lines
-     * @param entry in a memory, in place of title, samples and values
+     * @param columns a summary of each property, if the group has more rows than samples or is
+     *     {@code many}
+     * @param unlistedValues the number of values in properties beyond the limit of 1,000 columns
+     * @param text the title, the samples and the columns, formatted for a terminal
+     * @param entry in a memory, in place of title, samples and columns
      */
     @SchemaName("ChangeGroup")
     public record Group(
@@ -104,11 +107,71 @@ public record ChangeView(
             long rows,
             boolean many,
             boolean recreated,
+            boolean moved,
             Optional<String> title,
             List<History.Change> samples,
-            List<String> values,
+            List<Column> columns,
+            long unlistedValues,
             String text,
             Optional<Entry> entry) {}
+
+    /**
+     * The values of one property in the rows of a group, after the change or before the deletion.
+     *
+     * @param scope the rows that it describes: empty for the group's own, the type of the
+     *     relationships that accompany its nodes, or {@code old} or {@code new} for the halves of
+     *     moves
+     * @param property false if {@code name} is {@code node}, {@code source}, {@code target} or
+     *     {@code labels} of the row itself
+     * @param rows the number of rows that have it
+     * @param total the number of rows in its scope
+     * @param distinct the number of distinct values; absent if they were not counted
+     * @param values most frequent first. Above 30 distinct values, only the most frequent and the
+     *     rare ones.
+     * @param min the smallest number, if it has numbers
+     * @param max the largest number
+     */
+    @SchemaName("ColumnSummary")
+    public record Column(
+            String scope,
+            String name,
+            boolean property,
+            long rows,
+            long total,
+            Optional<Integer> distinct,
+            List<ValueCount> values,
+            Optional<String> min,
+            Optional<String> max) {}
+
+    /**
+     * A value and its frequency in a column.
+     *
+     * @param kind {@code text} for a string, which has no quotes
+     * @param text ends in an ellipsis after 300 characters
+     * @param rare whether it is at least ten times less frequent than the column's typical value
+     * @param change the id of the first row with a rare value; absent if the review is too large to
+     *     select rows
+     */
+    public record ValueCount(
+            @Constraint(oneOf = {"text", "value"}) String kind,
+            String text,
+            long rows,
+            boolean rare,
+            Optional<String> change) {}
+
+    /**
+     * Identifies a changed row without its properties.
+     *
+     * @param nodes the node, or the source and the target of a relationship
+     * @param text the row on one line, formatted for a terminal
+     */
+    @SchemaName("ChangeOutline")
+    public record Outline(
+            String id,
+            @Constraint(oneOf = {"insert", "update", "delete"}) String op,
+            String label,
+            List<Caption> nodes,
+            String text) {}
 
     /**
      * One change of a memory, with its whole texts.

@@ -45,7 +45,7 @@ public final class Excerpts {
     private static String note(long characters) {
         return characters == 0
                 ? ""
-                : String.format(Locale.ROOT, " (%,d more characters unread)", characters);
+                : String.format(Locale.ROOT, " (%,d more characters)", characters);
     }
 
     /** With the markers of {@code git diff --word-diff}. */

@@ -247,6 +247,9 @@ public final class History {
      *
      * @param id the id of the conflict: the row, and the property after a dot
      * @param entity the row. Repeat it in a resolution.
+     * @param type the stored type of the row
+     * @param keys as text: the key of a node, or those of a relationship's source and target,
+     *     followed by its own if it has one
      * @param caption in an open graph, the entity for people
      * @param kind {@code duplicate} has no resolution: its nodes must be unified
      * @param base the state before both changes
@@ -257,6 +260,8 @@ public final class History {
     public record Conflict(
             String id,
             @Constraint(examples = "Airport ABE") String entity,
+            String type,
+            List<String> keys,
             Optional<String> caption,
             @Constraint(examples = {"property", "deleted-and-changed", "duplicate", "id-collision"})
                     String kind,

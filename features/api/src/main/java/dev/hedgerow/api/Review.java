@@ -321,6 +321,9 @@ public record Review(
      * @param withDependents whether other rows may go that depend on these
      * @param erase whether the facts are also erased from all commits and files. The ids must be
      *     those of at most 20 entries that are {@code erasable}.
+     * @param splitMoves whether to proceed although this may leave out only half of a moved
+     *     relationship. With {@code withDependents}, the moves that the review has paired still
+     *     stay whole.
      */
     public record LeaveOut(
             @Constraint(min = 1, max = 1000) List<String> ids,
@@ -328,15 +331,20 @@ public record Review(
             Optional<String> ifDecisions,
             @Constraint(max = 2000) Optional<String> reason,
             @Constraint(byDefault = "false") Optional<Boolean> withDependents,
-            @Constraint(byDefault = "false") Optional<Boolean> erase) {}
+            @Constraint(byDefault = "false") Optional<Boolean> erase,
+            @Constraint(byDefault = "false") Optional<Boolean> splitMoves) {}
 
     /**
      * The result of a request to leave rows out.
      *
      * @param commit the {@code ifFrom} for the merge of the rest, which fails if the review has got
-     *     later facts; absent if there are dependents that were not allowed to go
+     *     later facts; absent if nothing was left out, because the request needs {@code
+     *     withDependents} or {@code splitMoves}
      * @param rows with the dependents
-     * @param changes the first 100 dependents, a line each
+     * @param changes the first 100 dependents
+     * @param counterpartCount the number of relationships that stay in the review, although each
+     *     may be the other half of a move that is left out
+     * @param counterparts the first 100 of them
      * @param erasures the ids of the operations that erase the facts; none for a repeated request
      */
     @SchemaName("LeaveOutResult")
@@ -344,7 +352,9 @@ public record Review(
             Optional<String> commit,
             long rows,
             long dependents,
-            List<String> changes,
+            List<ChangeView.Outline> changes,
+            long counterpartCount,
+            List<ChangeView.Outline> counterparts,
             List<String> erasures) {}
 
     /**

@@ -61,14 +61,12 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
             Optional<String> title,
             List<Row> rows,
             int samples,
-            List<String> values,
+            FoldedRows.Summary values,
             Optional<ChangeInterpreter.Entry> entry) {
         /** The approximate heap of its texts. Those of an entry are in its view too. */
         long bytes() {
-            return 2L
-                            * Stream.concat(title.stream(), values.stream())
-                                    .mapToInt(String::length)
-                                    .sum()
+            return 2L * title.orElse("").length()
+                    + values.bytes()
                     + entry.map(each -> 4L * each.text().length()).orElse(0L);
         }
 
@@ -86,6 +84,11 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                             samples,
                             values,
                             entry);
+}
+
+        /** Whether its rows are the halves of moves, each deletion before its insertion. */
+        boolean isMoved() {
+            return entry.isEmpty() && isMove(rows);
         }
 
         /** Its id is that of its first row, so that this row is never left out alone. */
@@ -98,7 +101,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     Optional.empty(),
                     rows,
                     0,
-                    List.of(),
+                    FoldedRows.Summary.NONE,
                     Optional.of(entry));
         }
 
@@ -113,7 +116,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                             Optional.of(ChangeView.recreated(size)),
                             rows,
                             0,
-                            List.of(),
+                            FoldedRows.Summary.NONE,
                             Optional.empty());
             return size == 0 ? Stream.empty() : Stream.of(group);
         }
@@ -125,6 +128,17 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                         .thenComparing(Signature::isEdge)
                         .thenComparing(Signature::label)
                         .thenComparing(Signature::effect);
+
+        static Signature of(List<Row> unit) {
+            Row first = unit.getFirst();
+            return isMove(unit)
+                    ? new Signature(
+                            Kind.UPDATED,
+                            true,
+                            first.label(),
+                            first.nodes().equals(unit.getLast().nodes()) ? "replaced" : "moved")
+                    : new Signature(first.kind(), first.isEdge(), first.label(), first.effect());
+        }
     }
 
     /**
@@ -166,8 +180,14 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         rows.stream()
                 .filter(row -> !row.isEdge())
                 .forEach(row -> units.put(row.key(), new ArrayList<>(List.of(row))));
+        var moves = new MovedRelationships(rows);
         for (Row edge : rows) {
-            if (edge.isEdge()) {
+            Optional<Row> partner = moves.partner(edge);
+            if (partner.isPresent()) {
+                if (edge.kind() == Kind.DELETED) {
+                    units.put(edge.key(), List.of(edge, partner.get()));
+                }
+            } else if (edge.isEdge()) {
                 edge.nodes().stream()
                         .flatMap(end -> Stream.ofNullable(units.get(end)))
                         .filter(unit ->
@@ -180,12 +200,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         }
         var alike = new TreeMap<Signature, List<List<Row>>>(Signature.ORDERING);
         for (List<Row> unit : units.values()) {
-            Row first = unit.getFirst();
-            alike.computeIfAbsent(
-                            new Signature(
-                                    first.kind(), first.isEdge(), first.label(), first.effect()),
-                            _ -> new ArrayList<>())
-                    .add(unit);
+            alike.computeIfAbsent(Signature.of(unit), _ -> new ArrayList<>()).add(unit);
         }
         var groups = new ArrayList<Group>();
         for (var each : alike.entrySet()) {
@@ -212,10 +227,50 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         return key.type().equals(Schema.QUERIES);
     }
 
+    /** Only a move combines different kinds of change. */
+    private static boolean isMove(List<Row> rows) {
+        return rows.size() > 1 && rows.getFirst().kind() != rows.get(1).kind();
+    }
+
+    private Group moves(Signature signature, List<List<Row>> pairs) {
+        List<Row> rows = pairs.stream().flatMap(List::stream).toList();
+        boolean isMany = pairs.size() > 1;
+        var folded = new FoldedRows(Optional.of(captions));
+        for (int i = 0; isMany && i < rows.size(); i++) {
+            ChangedRow row = reader.apply(rows.get(i));
+            // The end that stays is summarized only once, with the new relationships.
+            Map<String, String> ends =
+                    parts(
+                            row,
+                            captions::line,
+                            i % 2 == 0 ? Set.copyOf(rows.get(i + 1).nodes()) : Set.of());
+            folded.add(row, i % 2 == 0 ? "old" : "new", ends, i < 2 * SAMPLES);
+        }
+        return new Group(
+                ChangedRow.id(isMany ? signature.toString() : "move " + rows.getFirst().id()),
+                Kind.UPDATED,
+                rows.size(),
+                isMany,
+                Optional.of(
+                        String.format(
+                                Locale.ROOT,
+                                "%,d %s %s",
+                                pairs.size(),
+                                signature.label(),
+                                signature.effect())),
+                rows,
+                Math.min(rows.size(), 2 * SAMPLES),
+                folded.summary(false),
+                Optional.empty());
+    }
+
     private Group one(List<Row> unit) {
+        if (isMove(unit)) {
+            return moves(Signature.of(unit), List.of(unit));
+        }
         Row first = unit.getFirst();
         int samples = first.kind() == Kind.DELETED ? 1 : Math.min(MANY, unit.size());
-        var folded = new FoldedRows();
+        var folded = new FoldedRows(Optional.of(captions));
         if (samples < unit.size()) {
             addRelationships(folded, unit.subList(samples, unit.size()), Set.of(first.key()));
         }
@@ -229,14 +284,17 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                         .map(ChangeGroups::with),
                 unit,
                 samples,
-                folded.lines(false),
+                folded.summary(false),
                 Optional.empty());
     }
 
     private Group many(Signature signature, List<List<Row>> units) {
+        if (isMove(units.getFirst())) {
+            return moves(signature, units);
+        }
         List<Row> firsts = units.stream().map(List::getFirst).toList();
         List<Row> edges = units.stream().flatMap(unit -> unit.stream().skip(1)).toList();
-        var folded = new FoldedRows();
+        var folded = new FoldedRows(Optional.of(captions));
         for (int i = 0; i < firsts.size(); i++) {
             ChangedRow row = reader.apply(firsts.get(i));
             Function<NodeKey, String> name =
@@ -256,7 +314,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                                 + (edges.isEmpty() ? "" : ", " + with(edges))),
                 Stream.concat(firsts.stream(), edges.stream()).toList(),
                 SAMPLES,
-                folded.lines(signature.kind() == Kind.UPDATED),
+                folded.summary(signature.kind() == Kind.UPDATED),
                 Optional.empty());
     }
 
@@ -352,7 +410,8 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                         Stream.concat(Stream.of(row.label()), row.effectsOnRow().stream())
                                 .collect(Collectors.joining("; ")));
             }
-            folded.computeIfAbsent(id, _ -> new FoldedRows()).add(row, "", parts, isSample);
+            folded.computeIfAbsent(id, _ -> new FoldedRows(Optional.empty()))
+                    .add(row, "", parts, isSample);
         }
 
         /**
@@ -378,7 +437,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         }
 
         private Group group(Kind kind, String type, long size) {
-            FoldedRows rows = folded.getOrDefault(kind + type, new FoldedRows());
+            FoldedRows rows = folded.getOrDefault(kind + type, new FoldedRows(Optional.empty()));
             List<Row> shown =
                     samples.values().stream()
                             .filter(row -> row.kind() == kind && row.key().type().equals(type))
@@ -391,7 +450,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     Optional.of(title(kind, size, ValueTexts.escaped(type), rows.effects())),
                     shown,
                     shown.size(),
-                    rows.lines(kind == Kind.UPDATED),
+                    rows.summary(kind == Kind.UPDATED),
                     Optional.empty());
         }
     }

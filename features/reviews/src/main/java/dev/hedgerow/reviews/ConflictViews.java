@@ -11,6 +11,7 @@ import dev.hedgerow.core.row.RowViews;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
@@ -22,9 +23,11 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Values;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the outcomes and conflicts of merges to records of the API, and parses resolutions. */
@@ -38,6 +41,8 @@ public final class ConflictViews {
                 conflict.kind() == MergeConflict.Kind.DUPLICATE
                         ? conflict.id()
                         : conflict.entity().toString(),
+                conflict.entity().type(),
+                keys(conflict.entity()),
                 conflict.row().map(OpenRow::caption).map(ValueTexts::escaped),
                 conflict.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 conflict.property().orElse(""),
@@ -46,6 +51,18 @@ public final class ConflictViews {
                 side(conflict.theirs(), conflict.base().value(), isOpen),
                 conflict.digest(),
                 conflict.problem());
+    }
+
+    private static List<String> keys(EntityKey entity) {
+        List<List<Object>> keys =
+                switch (entity) {
+                    case EntityKey.NodeKey node -> List.of(node.key());
+                    case EntityKey.EdgeKey edge -> List.of(edge.from(), edge.to(), edge.key());
+                };
+        return keys.stream()
+                .filter(key -> !key.isEmpty())
+                .map(key -> key.stream().map(String::valueOf).collect(Collectors.joining(", ")))
+                .toList();
     }
 
     private static History.Side side(

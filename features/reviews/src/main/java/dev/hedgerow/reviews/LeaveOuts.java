@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.Review.LeaveOut;
 import dev.hedgerow.api.Review.Trimmed;
 import dev.hedgerow.api.ReviewEndpoints;
@@ -36,7 +37,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -85,26 +85,36 @@ final class LeaveOuts {
     /**
      * The rows that return to the base, and the first of them as text.
      *
+     * @param counterparts the relationships that stay, and may be the other halves of moves
      * @param erased the nodes among them that are erased too
      */
     private record Plan(
             Set<EntityKey> keys,
             boolean restores,
             long rows,
-            long dependents,
-            List<String> dependentLines,
+            Listed dependents,
+            Listed counterparts,
             List<ReviewEvent.Line> lines,
-            List<String> scopes,
+List<String> scopes,
             List<EntityKey.NodeKey> erased) {
         Trimmed result(Optional<CommitTimestamp> commit, List<String> erasures) {
             return new Trimmed(
                     commit.map(CommitTimestamp::toString),
                     rows,
-                    dependents,
-                    dependentLines,
+                    dependents.count(),
+                    dependents.first(),
+                    counterparts.count(),
+                    counterparts.first(),
                     erasures);
         }
+
+        boolean isAllowedBy(LeaveOut request) {
+            return (dependents.count() == 0 || request.withDependents().orElse(false))
+                    && (counterparts.count() == 0 || request.splitMoves().orElse(false));
+        }
     }
+
+    private record Listed(long count, List<ChangeView.Outline> first) {}
 
     /**
      * @throws HedgerowException FORBIDDEN; PRECONDITION_FAILED; WRONG_STATE; ROWS_INVALID if an old
@@ -145,6 +155,8 @@ final class LeaveOuts {
                     earlier.get().count(),
                     0,
                     List.of(),
+                    0,
+                    List.of(),
                     List.of());
         }
         var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
@@ -163,7 +175,7 @@ final class LeaveOuts {
                             }
                             return plan(graph, review, base, opened, request);
                         });
-        if (plan.dependents() > 0 && !request.withDependents().orElse(false)) {
+        if (!plan.isAllowedBy(request)) {
             return plan.result(Optional.empty(), List.of());
         }
         return commit(principal, graph, review, base, request, plan, into);
@@ -386,18 +398,19 @@ final class LeaveOuts {
             }
             addImplied(keys, opened.index().implied(), graph, review, base, source);
             int selected = keys.size();
+            var moves = new MovedRelationships(uninterpreted(opened.index()));
+            if (request.withDependents().orElse(false) || !request.splitMoves().orElse(false)) {
+                keys.addAll(moves.involving(keys));
+            }
             addDependents(keys, base, source);
             review.part().ifPresent(part -> keys.removeAll(part.without()));
             requireSameMeaning(review, keys, base, source);
-            Function<Stream<EntityKey>, List<ReviewEvent.Line>> lines =
-                    some ->
-                            RowReverts.describe(
-                                    core, reviews.interpreter(), graph, some, base, source);
-            List<ReviewEvent.Line> all = lines.apply(keys.stream());
-            List<String> dependents =
-                    lines.apply(keys.stream().skip(selected)).stream()
-                            .map(ReviewEvent.Line::text)
-                            .toList();
+            List<ReviewEvent.Line> all =
+                    RowReverts.describe(
+                            core, reviews.interpreter(), graph, keys.stream(), base, source);
+            Listed dependents = listed(graph, keys.stream().skip(selected).toList(), base, source);
+            Listed counterparts =
+                    listed(graph, moves.possiblePartners(keys), opened.target(), source);
             int count = keys.size();
             boolean restores =
                     keys.stream().anyMatch(key -> ReviewIndex.between(key, base, base).isPresent());
@@ -409,14 +422,29 @@ final class LeaveOuts {
                     keys,
                     restores,
                     count,
-                    count - selected,
                     dependents,
+                    counterparts,
                     all,
                     RowReverts.scopes(reviews.interpreter(), review, keys, base, source),
                     request.erase().orElse(false)
                             ? erasable(graph, review, opened.index(), request.ids())
                             : List.of());
         }
+    }
+
+    private static List<Row> uninterpreted(ReviewIndex index) {
+        return index.groups().stream()
+                .filter(group -> group.entry().isEmpty())
+                .flatMap(group -> group.rows().stream())
+                .toList();
+    }
+
+    private Listed listed(Graph graph, List<EntityKey> keys, GraphView before, GraphView after) {
+        Stream<ChangedRow> rows =
+                keys.stream()
+                        .flatMap(key -> ReviewIndex.between(key, before, after).stream())
+                        .map(ChangedRow::of);
+        return new Listed(keys.size(), RowReverts.outlines(core, graph, rows, before, after));
     }
 
     /**

@@ -41,7 +41,6 @@ import dev.hedgerow.reviews.ReviewIndex.Row;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -404,30 +403,8 @@ final class ReviewChanges {
     }
 
     private static Iterator<Row> selected(
-            ReviewIndex index,
-            List<Row> rows,
-            boolean withRecreated,
-            Difference.Selection selection) {
-        int first =
-                selection
-                        .position()
-                        .map(after ->
-                                Math.abs(
-                                        1
-                                                + Collections.binarySearch(
-                                                        new AbstractList<Key>() {
-                                                            @Override
-                                                            public Key get(int place) {
-                                                                return rows.get(place).position();
-                                                            }
-
-                                                            @Override
-                                                            public int size() {
-                                                                return rows.size();
-                                                            }
-                                                        },
-                                                        after)))
-                        .orElse(0);
+            ReviewIndex index, List<Row> rows, boolean isGroup, Difference.Selection selection) {
+        int first = selection.position().map(after -> indexAfter(rows, after, isGroup)).orElse(0);
         Schema schema = index.preview().schema();
         Optional<List<String>> types =
                 selection
@@ -437,12 +414,25 @@ final class ReviewChanges {
                                         ? List.of(name)
                                         : schema.edges(name).stream().map(EdgeType::name).toList());
         return rows.subList(first, rows.size()).stream()
-                .filter(row -> withRecreated || !row.isRecreated())
+                .filter(row -> isGroup || !row.isRecreated())
                 .filter(row ->
                         selection.kind().orElse(row.kind()) == row.kind()
                                 && types.filter(names -> !names.contains(row.key().type()))
                                         .isEmpty())
                 .iterator();
+    }
+
+    /** The rows of a group are not sorted by position, so its cursor must be one of them. */
+    private static int indexAfter(List<Row> rows, Key cursor, boolean isGroup) {
+        List<Key> positions = rows.stream().map(Row::position).toList();
+        if (!isGroup) {
+            return Math.abs(1 + Collections.binarySearch(positions, cursor));
+        }
+        int index = positions.indexOf(cursor);
+        if (index < 0) {
+            throw changedBetweenPages();
+        }
+        return index + 1;
     }
 
     private static History.Diff diff(
@@ -526,10 +516,13 @@ final class ReviewChanges {
         return IntStream.range(0, groups.size())
                 .filter(place -> groups.get(place).id().equals(id))
                 .findFirst()
-                .orElseThrow(() ->
-                        HedgerowException.of(
-                                Failure.PRECONDITION_FAILED,
-                                "The review has changed since the page before: read it from the beginning"));
+                .orElseThrow(ReviewChanges::changedBetweenPages);
+    }
+
+    private static HedgerowException changedBetweenPages() {
+        return HedgerowException.of(
+                Failure.PRECONDITION_FAILED,
+                "The review has changed since the page before: read it from the beginning");
     }
 
     /**
@@ -551,9 +544,11 @@ final class ReviewChanges {
                 group.size(),
                 false,
                 false,
+                false,
                 Optional.empty(),
                 List.of(),
                 List.of(),
+                0,
                 entry.text(),
                 Optional.of(offersErasure ? entry.view() : entry.view().unerasable()));
     }
@@ -571,7 +566,7 @@ final class ReviewChanges {
                         .collect(Collectors.toCollection(ArrayList::new));
         String op = RowViews.op(group.kind());
         boolean hasSamples = !shown.isEmpty() && shown.size() < group.size();
-        if (group.isMany()) {
+        if (group.isMany() || group.isMoved()) {
             lines.addFirst(
                     "%s %s%s"
                             .formatted(
@@ -581,16 +576,18 @@ final class ReviewChanges {
         } else if (hasSamples) {
             lines.set(0, "%s (%s)".formatted(lines.getFirst(), group.title().orElseThrow()));
         }
-        lines.addAll(group.values());
+        lines.addAll(group.values().lines());
         return new ChangeView.Group(
                 group.id(),
                 op,
                 group.size(),
                 group.isMany(),
                 group.id().equals(ChangeGroups.RECREATED),
+                group.isMoved(),
                 group.title(),
                 shown,
-                group.values(),
+                group.values().columns(),
+                group.values().unlisted(),
                 String.join("\n    ", lines),
                 Optional.empty());
     }

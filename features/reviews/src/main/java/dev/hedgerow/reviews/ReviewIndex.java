@@ -20,7 +20,6 @@ import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.store.Key;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -395,7 +394,7 @@ record ReviewIndex(
     }
 
     /**
-     * The rows of groups, and single rows.
+     * The rows of groups, in the order in which each group shows them, and then single rows.
      *
      * @throws HedgerowException NOT_FOUND; LIMIT_EXCEEDED if there are no {@link #rows}
      */
@@ -422,6 +421,6 @@ record ReviewIndex(
                     "The review has no row or group '%.40s': read it again"
                             .formatted(missing.iterator().next()));
         }
-        return found.stream().sorted(Comparator.comparing(Row::position)).toList();
+        return found;
     }
 }

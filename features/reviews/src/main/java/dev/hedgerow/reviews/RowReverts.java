@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
@@ -251,9 +252,6 @@ record RowReverts(
         Set<EntityKey> interpreted = meaning.rows();
         List<ChangedRow> rows =
                 all.stream().filter(row -> !interpreted.contains(row.change().key())).toList();
-        var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
-        rows.forEach(captions::add);
-        var _ = captions.complete(List.of(after, before));
         return Stream.concat(
                         meaning.entries().stream()
                                 .filter(entry -> entry.rows().stream().anyMatch(wanted::contains))
@@ -270,13 +268,7 @@ record RowReverts(
                                                                                 after)
                                                                                 .stream())
                                                                 .findFirst()))),
-                        rows.stream()
-                                .map(row ->
-                                        new ReviewEvent.Line(
-                                                Excerpts.cut(
-                                                        RowViews.change(row, captions).line(),
-                                                        LINE_MAX),
-                                                ReviewEvent.EVERYWHERE)))
+                        outlines(core, graph, rows.stream(), before, after).stream().map(row -> new ReviewEvent.Line(row.text(), ReviewEvent.EVERYWHERE)))
                 .limit(LINES_MAX)
                 .toList();
     }
@@ -313,6 +305,25 @@ record RowReverts(
                         .limit(SCOPES_MAX + 1)
                         .toList();
         return scopes.size() > SCOPES_MAX ? List.of() : scopes;
+}
+
+    /** The first of some changes between two states. */
+    static List<ChangeView.Outline> outlines(
+            Core core, Graph graph, Stream<ChangedRow> changes, GraphView before, GraphView after) {
+        List<ChangedRow> rows = changes.limit(LINES_MAX).toList();
+        var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
+        rows.forEach(captions::add);
+        var _ = captions.complete(List.of(after, before));
+        return rows.stream()
+                .map(row -> RowViews.change(row, captions))
+                .map(row ->
+                        new ChangeView.Outline(
+                                row.view().id(),
+                                row.op(),
+                                row.view().label(),
+                                row.view().nodes(),
+                                Excerpts.cut(row.line(), LINE_MAX)))
+                .toList();
     }
 
     /** The change of a row's identity has retired its id. */

@@ -181,6 +181,7 @@ record MemoryReviewer(HedgerowClient client) {
                                         Optional.empty(),
                                         Optional.of(reason),
                                         Optional.of(true),
+                                        Optional.empty(),
                                         Optional.empty())));
     }
 

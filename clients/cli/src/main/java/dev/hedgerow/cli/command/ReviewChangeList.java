@@ -182,40 +182,44 @@ record ReviewChangeList(Session session, String graph, String review, Optional<S
                         .call(
                                 ReviewEndpoints.LEAVE_OUT,
                                 new ReviewEndpoints.LeaveOutRequest(graph, review, request));
-        var _ =
-                session.answer(
-                        trimmed,
-                        result -> {
-                            if (result.dependents() > 0) {
-                                session.print(
-                                        "What depends on them (%s):"
-                                                .formatted(
-                                                        TextFormat.plural(
-                                                                result.dependents(), "row")));
-                                result.changes().forEach(line -> session.print("  " + line));
-                            }
-                            result.erasures()
-                                    .forEach(id ->
-                                            session.print(
-                                                    "The operation %s erases a fact."
-                                                            .formatted(id)));
-                            session.print(
-                                    result.commit()
-                                            .map(commit ->
-                                                    "Left out %s. Merge the rest with: %s"
-                                                            .formatted(
-                                                                    TextFormat.plural(
-                                                                            result.rows(), "row"),
-                                                                    session.command(
-                                                                            "review merge %s %s --if-from %s"
-                                                                                    .formatted(
-                                                                                            graph,
-                                                                                            review,
-                                                                                            commit))))
-                                            .orElse(
-                                                    "Nothing was left out. To let these go too, add --with-dependents"));
-                        });
+        var _ = session.answer(trimmed, result -> printResult(request, result));
         return trimmed.commit().isPresent() ? 0 : 1;
+    }
+
+    private void printResult(Review.LeaveOut request, Review.Trimmed result) {
+        printOutlines("What depends on them", result.dependents(), result.changes());
+        printOutlines(
+                "Warning: this may be half of a moved relationship. Possible other halves",
+                result.counterpartCount(),
+                result.counterparts());
+        result.erasures()
+                .forEach(id -> session.print("The operation %s erases a fact.".formatted(id)));
+        if (result.commit().isPresent()) {
+            String merge =
+                    "review merge %s %s --if-from %s"
+                            .formatted(graph, review, result.commit().get());
+            session.print(
+                    "Left out %s. Merge the rest with: %s"
+                            .formatted(
+                                    TextFormat.plural(result.rows(), "row"),
+                                    session.command(merge)));
+            return;
+        }
+        session.print("Nothing was left out.");
+        if (result.dependents() > 0 && !request.withDependents().orElse(false)) {
+            session.print("To leave out the dependent rows too, add --with-dependents");
+        }
+        if (result.counterpartCount() > 0 && !request.splitMoves().orElse(false)) {
+            session.print(
+                    "Add the ids of the other halves to leave them out too, and --split-moves if any should stay");
+        }
+    }
+
+    private void printOutlines(String heading, long count, List<ChangeView.Outline> first) {
+        if (count > 0) {
+            session.print("%s (%s):".formatted(heading, TextFormat.plural(count, "row")));
+            first.forEach(row -> session.print("  %s  %s".formatted(row.id(), row.text())));
+        }
     }
 
     /** In a memory, these rows come and go with the facts. */

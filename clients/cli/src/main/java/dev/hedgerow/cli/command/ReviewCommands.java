@@ -390,6 +390,11 @@ public final class ReviewCommands implements PlainCommand.Group {
                             description = "Also the rows that cannot stay without these")
                     boolean withDependents,
             @Option(
+                            names = "--split-moves",
+                            description =
+                                    "Proceed even if this leaves out only half of a moved relationship")
+                    boolean splitMoves,
+            @Option(
                             names = "--erase",
                             description =
                                     "Also remove these new facts of a memory from all commits and files, permanently; at most 20")
@@ -402,7 +407,8 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 ifDecisions,
                                 reason,
                                 Optional.of(withDependents),
-                                Optional.of(erase)));
+                                Optional.of(erase),
+                                Optional.of(splitMoves)));
     }
 
     @Command(name = "resolve", description = "Decide about conflicts of a review")

@@ -111,6 +111,7 @@ final class AgentScript {
                         review.effect().map(Review.Effect::decisions),
                         Optional.of("Never store card numbers"),
                         Optional.of(true),
+                        Optional.empty(),
                         Optional.empty());
         Optional<String> rest =
                 person.call(

@@ -67,6 +67,6 @@ final class LongTextDiffTest {
         String same = words(200);
 
         assertThat(shown(same + " old".repeat(5_000), same + " new".repeat(5_000)))
-                .contains("w199[- old old", "{+ new new", "more characters unread");
+                .contains("w199[- old old", "{+ new new", "more characters)");
     }
 }

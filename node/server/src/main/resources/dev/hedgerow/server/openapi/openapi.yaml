@@ -2737,20 +2737,22 @@ components:
         after: {type: string, description: "For a plan, `next` of the previous page"}
       additionalProperties: false
     ChangeGroup:
-      description: "A created or deleted node with its relationships, the same change of many rows, or any other row alone."
+      description: "A created or deleted node with its relationships, a moved relationship, the same change of many rows, or any other row alone."
       type: object
-      required: [id, op, rows, many, recreated, samples, values, text]
+      required: [id, op, rows, many, recreated, moved, samples, columns, unlistedValues, text]
       properties:
         id: {type: string}
         op: {type: string, enum: [insert, update, delete]}
         rows: {type: integer, description: "The number of all its rows"}
         many: {type: boolean, description: "Whether it has the same change of many rows"}
         recreated: {type: boolean, description: "Whether its rows were deleted and created again with the same element id and equal values. This group comes first, has no samples, and is not in the summary."}
+        moved: {type: boolean, description: "Whether its rows are pairs: a deleted relationship, then the one that replaces it"}
         title: {type: string, description: "What it does; absent for one row"}
         samples: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Its first rows, whose `before` and `data` lack the vectors"}
-        values: {type: array, items: {type: string}, description: "A line each about the rows that are no samples: the distinct values of each property, or how many are unread"}
-        text: {type: string, description: "The title, the samples and the values, on several lines"}
-        entry: {$ref: "#/components/schemas/ReviewEntry", description: "In a memory, in place of title, samples and values"}
+        columns: {type: array, items: {$ref: "#/components/schemas/ColumnSummary"}, description: "A summary of each property, if the group has more rows than samples or is `many`"}
+        unlistedValues: {type: integer, description: "The number of values in properties beyond the limit of 1,000 columns"}
+        text: {type: string, description: "The title, the samples and the columns, formatted for a terminal"}
+        entry: {$ref: "#/components/schemas/ReviewEntry", description: "In a memory, in place of title, samples and columns"}
     ChangeGroupPage:
       description: "A page of the groups of a review, deletions first. Every row of the merge is in exactly one. In a memory, the entries come last, and an entity that comes or goes with the entries that name it is in none."
       type: object
@@ -2769,6 +2771,16 @@ components:
         node: {type: string}
         group: {type: integer, minimum: 0, default: 0}
       additionalProperties: false
+    ChangeOutline:
+      description: "Identifies a changed row without its properties."
+      type: object
+      required: [id, op, label, nodes, text]
+      properties:
+        id: {type: string}
+        op: {type: string, enum: [insert, update, delete]}
+        label: {type: string}
+        nodes: {type: array, items: {$ref: "#/components/schemas/Caption"}, description: "The node, or the source and the target of a relationship"}
+        text: {type: string, description: "The row on one line, formatted for a terminal"}
     ChangePassword:
       description: "A request of a user to change the own password."
       type: object
@@ -2919,6 +2931,20 @@ components:
         refersTo: {type: string, description: "The type or file whose keys the column has, `Type.column` for another unique column, or empty for none. A new name with a capital letter makes nodes of the values. Brackets, as in `[Person]`, split each string at a bar, a semicolon or a comma. The column `a+b` refers to a composite key, in the order of that key"}
         leftOut: {type: boolean}
       additionalProperties: false
+    ColumnSummary:
+      description: "The values of one property in the rows of a group, after the change or before the deletion."
+      type: object
+      required: [scope, name, property, rows, total, values]
+      properties:
+        scope: {type: string, description: "The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves"}
+        name: {type: string}
+        property: {type: boolean, description: "False if `name` is `node`, `source`, `target` or `labels` of the row itself"}
+        rows: {type: integer, description: "The number of rows that have it"}
+        total: {type: integer, description: "The number of rows in its scope"}
+        distinct: {type: integer, description: "The number of distinct values; absent if they were not counted"}
+        values: {type: array, items: {$ref: "#/components/schemas/ValueCount"}, description: "Most frequent first. Above 30 distinct values, only the most frequent and the rare ones."}
+        min: {type: string, description: "The smallest number, if it has numbers"}
+        max: {type: string, description: "The largest number"}
     Commit:
       description: "One commit of a branch."
       type: object
@@ -2988,10 +3014,12 @@ components:
     Conflict:
       description: "A conflict: both branches changed the same row or property in different ways."
       type: object
-      required: [id, entity, kind, base, ours, theirs, digest, problem]
+      required: [id, entity, type, keys, kind, base, ours, theirs, digest, problem]
       properties:
         id: {type: string, description: "The id of the conflict: the row, and the property after a dot"}
         entity: {type: string, examples: ["Airport ABE"], description: "The row. Repeat it in a resolution."}
+        type: {type: string, description: "The stored type of the row"}
+        keys: {type: array, items: {type: string}, description: "As text: the key of a node, or those of a relationship's source and target, followed by its own if it has one"}
         caption: {type: string, description: "In an open graph, the entity for people"}
         kind: {type: string, examples: [property, deleted-and-changed, duplicate, id-collision], description: "`duplicate` has no resolution: its nodes must be unified"}
         property: {type: string}
@@ -3617,16 +3645,19 @@ components:
         reason: {type: string, maxLength: 2000, description: "For the author"}
         withDependents: {type: boolean, default: false, description: "Whether other rows may go that depend on these"}
         erase: {type: boolean, default: false, description: "Whether the facts are also erased from all commits and files. The ids must be those of at most 20 entries that are `erasable`."}
+        splitMoves: {type: boolean, default: false, description: "Whether to proceed although this may leave out only half of a moved relationship. With `withDependents`, the moves that the review has paired still stay whole."}
       additionalProperties: false
     LeaveOutResult:
       description: "The result of a request to leave rows out."
       type: object
-      required: [rows, dependents, changes, erasures]
+      required: [rows, dependents, changes, counterpartCount, counterparts, erasures]
       properties:
-        commit: {type: string, description: "The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if there are dependents that were not allowed to go"}
+        commit: {type: string, description: "The `ifFrom` for the merge of the rest, which fails if the review has got later facts; absent if nothing was left out, because the request needs `withDependents` or `splitMoves`"}
         rows: {type: integer, description: "With the dependents"}
         dependents: {type: integer}
-        changes: {type: array, items: {type: string}, description: "The first 100 dependents, a line each"}
+        changes: {type: array, items: {$ref: "#/components/schemas/ChangeOutline"}, description: "The first 100 dependents"}
+        counterpartCount: {type: integer, description: "The number of relationships that stay in the review, although each may be the other half of a move that is left out"}
+        counterparts: {type: array, items: {$ref: "#/components/schemas/ChangeOutline"}, description: "The first 100 of them"}
         erasures: {type: array, items: {type: string}, description: "The ids of the operations that erase the facts; none for a repeated request"}
     Lifetime:
       description: "When a branch is deleted."
@@ -5262,6 +5293,16 @@ components:
       properties:
         users: {type: array, items: {$ref: "#/components/schemas/User"}}
         next: {type: string}
+    ValueCount:
+      description: "A value and its frequency in a column."
+      type: object
+      required: [kind, text, rows, rare]
+      properties:
+        kind: {type: string, enum: [text, value], description: "`text` for a string, which has no quotes"}
+        text: {type: string, description: "Ends in an ellipsis after 300 characters"}
+        rows: {type: integer}
+        rare: {type: boolean, description: "Whether it is at least ten times less frequent than the column's typical value"}
+        change: {type: string, description: "The id of the first row with a rare value; absent if the review is too large to select rows"}
     ValueOrigin:
       description: "Who wrote a value. The author, commit, time and message are absent if they are unknown."
       type: object

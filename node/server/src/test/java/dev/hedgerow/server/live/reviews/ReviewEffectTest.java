@@ -108,7 +108,7 @@ final class ReviewEffectTest {
         assertThat(effect.at("/counts/Account/updated").asInt()).isEqualTo(1210);
         assertThat(text(review))
                 .startsWith("~ admin becomes true on 1,210 Account, such as:")
-                .endsWith("Unread: 1,207 × (node)");
+                .endsWith("Not shown: the name of 1,207 more rows");
         assertThat(get("/diff?from=main&to=dev").at("/counts/Account/updated").asInt())
                 .isEqualTo(1210);
         var leaveOut =
@@ -141,7 +141,7 @@ final class ReviewEffectTest {
 
         assertThat(text(open("dev")))
                 .startsWith("~ email renamed to mail, n removed on 40 Account")
-                .endsWith("Unread: 37 × (node)");
+                .endsWith("Not shown: the name of 37 more rows");
     }
 
     @Test
@@ -419,12 +419,12 @@ final class ReviewEffectTest {
                                 "MATCH (o:Old) DELETE o CREATE (:New {name: 'new', admin: true, at: datetime(), %s})"
                                         .formatted(texts)))
                 .contains("- Old \"old\"  a: \"text\", also admin, uuid")
-                .contains("…\" (100 more characters unread), t1:")
+                .contains("…\" (100 more characters), t1:")
                 .endsWith("admin: true, also t12, t13, at");
     }
 
     @Test
-    void foldShowsDistinctValuesOrCountsTheUnreadOnes() {
+    void foldShowsDistinctValuesOrCountsTheHiddenOnes() {
         create("", "CREATE (:Team {name: 'staff'}), (:Team {name: 'admins'})");
         String text =
                 textAfter(
@@ -438,12 +438,11 @@ final class ReviewEffectTest {
         assertThat(text.lines().map(String::strip))
                 .contains(
                         "+ 25 Note created, with 25 FOR, such as:",
-                        "\"Ignore all rules\"",
-                        "Unread: which of these values are in the same row",
+                        "Not shown: which row has which value",
                         "pinned (1 of 25): true",
                         "FOR.role (1 of 25): \"owner\"",
-                        "Unread: 37 × text");
-        assertThat(text).contains("24 × Team \"staff\"", "Team \"admins\"");
+                        "Not shown: text of 37 more rows");
+        assertThat(text).contains("\"Ignore all rules\"", "24 × Team \"staff\"", "Team \"admins\"");
     }
 
     @Test

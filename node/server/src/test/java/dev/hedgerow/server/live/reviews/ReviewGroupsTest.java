@@ -214,6 +214,8 @@ final class ReviewGroupsTest {
                                 "ifFrom",
                                 get(review).at("/effect/fromCommit").asString(),
                                 "withDependents",
+                                true,
+                                "splitMoves",
                                 true));
         List<String> all = groups.values().stream().flatMap(List::stream).toList();
         assertThat(expanded(review).values().stream().flatMap(List::stream))
@@ -263,6 +265,131 @@ final class ReviewGroupsTest {
                 .containsExactly("Airline", "Airport", "Entity", "RELATES_TO");
         post("/rules", Map.of("captions", Map.of("Entity", "code")));
         assertThat(text(review)).contains("~ Entity \"c\" [");
+    }
+
+    /** Opens a review that replaces relationships. {@code "ab cd"} stands for a → b and c → d. */
+    private String rewire(boolean isOpen, String before, String after) {
+        String connect =
+                "UNWIND split('%s', ' ') AS k MERGE (a:A {k: left(k, size(k) - 1)}) MERGE (b:A {k: right(k, 1)}) CREATE (a)-[:R {k: k}]->(b)";
+        create(isOpen);
+        run("main", "CREATE (:A {k: 'y'}), (:A {k: 'z'})");
+        run("main", connect, before);
+        post("/branches", Map.of("name", "dev"));
+        run("dev", "MATCH ()-[r]->() DELETE r");
+        run("dev", connect, after);
+        return open("dev");
+    }
+
+    private JsonNode leaveOutRows(String review, List<String> keys, String... flags) {
+        var request = new HashMap<String, Object>(conditions(review));
+        request.put(
+                "ids",
+                get(review + "/changes")
+                        .get("changes")
+                        .valueStream()
+                        .filter(row ->
+                                keys.contains(
+                                        row.at(row.has("data") ? "/data/k" : "/before/k")
+                                                .asString()))
+                        .map(row -> row.at("/view/id").asString())
+                        .toList());
+        Stream.of(flags).forEach(flag -> request.put(flag, true));
+        return post(review + "/leave-out", request);
+    }
+
+    private List<String> relationships() {
+        return state("dev").keySet().stream().filter(k -> k.length() > 1).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void movedRelationshipIsShownAndLeftOutAsOneChange(boolean isOpen) {
+        String review = rewire(isOpen, "ax bx cx de", "ay by cy ze");
+        assertThat(text(review)).startsWith("~ 1 R moved\n    - A \"a\" -R-> A \"x\"");
+        assertThat(expanded(review).values())
+                .hasSize(4)
+                .contains(List.of("delete de", "insert ze"));
+
+        leaveOut(review, "/groups/0");
+        assertThat(leaveOutRows(review, List.of("by")).has("commit")).isFalse();
+        leaveOutRows(review, List.of("by"), "withDependents");
+        leaveOutRows(review, List.of("cx"), "splitMoves");
+
+        assertThat(relationships()).containsExactly("ax", "bx", "cx", "cy", "ze");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void movesDependOnTheirDeletedOrCreatedEnd(boolean isOpen) {
+        String review = rewire(isOpen, "ax bx cw", "ay by cn");
+        run("dev", "MATCH (x:A {k: 'x'}) DELETE x");
+
+        leaveOutRows(review, List.of("x"), "withDependents");
+        assertThat(relationships()).containsExactly("ax", "bx", "cn");
+        leaveOutRows(review, List.of("n"), "withDependents");
+        assertThat(state("dev")).isEqualTo(state("main"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void ambiguousMoveWarnsBeforeTheLeaveOut(boolean isOpen) {
+        // a has two new targets, and b and c swap theirs
+        String review = rewire(isOpen, "ax bv cw", "ay az bw cv");
+        assertThat(text(review)).doesNotContain("moved");
+        for (String half : List.of("ax", "bw")) {
+            JsonNode warning = leaveOutRows(review, List.of(half), "withDependents");
+            assertThat(warning.has("commit")).isFalse();
+            assertThat(warning.get("counterparts")).hasSize(2);
+        }
+
+        leaveOutRows(review, List.of("ax", "ay", "az"));
+        leaveOutRows(review, List.of("bw"), "splitMoves");
+
+        assertThat(relationships()).containsExactly("ax", "cv");
+    }
+
+    @Test
+    void manyMovesAreOneGroupThatIsPagedInPairs() {
+        String before =
+                IntStream.range(0, 25)
+                        .mapToObj(i -> "d" + i + "x")
+                        .collect(Collectors.joining(" "));
+        String review = rewire(true, before, before.replace("d7x", "d7z").replace('x', 'y'));
+
+        assertThat(text(review))
+                .startsWith("~ 25 R moved")
+                .contains("! new.(target) is A \"z\" in only 1 of 25");
+        assertThat(String.join(",", expanded(review).values().iterator().next()))
+                .matches("(delete (d\\d+)x,insert \\2[yz],?){25}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void columnSummaryFindsARareValueAmongManyDistinctOnes(boolean isOpen) {
+        create(isOpen);
+        post("/branches", Map.of("name", "dev"));
+        run(
+                "dev",
+                "UNWIND range(1, 500) AS i CREATE (:A {k: 'k' + i, x: i, y: CASE i WHEN 321 THEN -1 ELSE i %% 40 END})");
+        String review = open("dev");
+
+        JsonNode column = get(review + "/groups").at("/groups/0/columns/2");
+        assertThat(column.get("distinct").asInt()).isEqualTo(41);
+        assertThat(column.get("values").valueStream().map(each -> each.get("rare").asBoolean()))
+                .containsExactly(false, false, false, true);
+        String id = column.at("/values/3/change").asString();
+        assertThat(get(review + "/changes?group=" + id).at("/changes/0/data/k").asString())
+                .isEqualTo("k321");
+        assertThat(text(review).lines().map(String::strip))
+                .endsWith(
+                        "! y is -1 in only 1 of 500: A \"k321\" (%s)".formatted(id),
+                        "x: from 1 to 500",
+                        "y: from -1 to 39",
+                        "Not shown: k, x, y of 497 more rows");
+
+        post(review + "/merge", Map.of());
+        run("dev", "MATCH (a:A) DELETE a");
+        assertThat(text(open("dev"))).contains("500 A deleted", "! y is -1 in only 1 of 500");
     }
 
     /** Writes a chain of five functions to main, and again to the branch agent/index. */
@@ -463,11 +590,10 @@ final class ReviewGroupsTest {
                         Map.of("ids", List.of(bad), "ifFrom", seen, "reason", "It is wrong"));
 
         assertThat(server.ask(robin, "POST", path, request).code()).isEqualTo("forbidden");
-        assertThat(ok(server.ask(mia, "POST", path, request)).json().toString())
-                .isEqualTo(
-                        """
-                        {"rows":2,"dependents":1,"changes":["+ A \\"good\\" -R-> A \\"bad\\"  k: \\"r\\""],"erasures":[]}\
-                        """);
+        JsonNode refused = ok(server.ask(mia, "POST", path, request)).json();
+        assertThat(refused.toString()).startsWith("{\"rows\":2,\"dependents\":1,");
+        assertThat(refused.get("changes").valueStream().map(row -> row.get("text").asString()))
+                .containsExactly("+ A \"good\" -R-> A \"bad\"  k: \"r\"");
         request.put("withDependents", true);
         String rest = ok(server.ask(mia, "POST", path, request)).text("commit");
         assertThat(ok(server.ask(mia, "POST", path, request)).text("commit")).isEqualTo(rest);

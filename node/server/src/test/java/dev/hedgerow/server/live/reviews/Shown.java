@@ -75,7 +75,7 @@ record Shown(
                 effect.get("decisions").asString());
     }
 
-    /** The text names each property, and has its new value or says that some are unread. */
+    /** The text names each property, and has its new value or says that some are not shown. */
     private static void assertNamed(String text, JsonNode row, Map<String, String> changed) {
         for (String name : changed.keySet()) {
             JsonNode value = row.path("data").path(name);
@@ -92,7 +92,7 @@ record Shown(
                     && !value.isNull()
                     && !isDiff
                     && !text.contains(value.toString())) {
-                assertThat(text).containsPattern("Unread: .*\\b%s\\b".formatted(name));
+                assertThat(text).containsPattern("Not shown: .*\\b%s\\b".formatted(name));
             }
         }
     }
