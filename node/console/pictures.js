@@ -95,7 +95,7 @@ function propose() {
     for (const cypher of CALLS) {
         agent("query", "memory@agent/finch", cypher, "--message", "The calls of Tuesday");
     }
-    return agent("review", "open", "memory", "agent/finch", "-m", "The calls of Tuesday").match(/rv_\w+/)[0];
+    return JSON.parse(agent("review", "open", "memory", "agent/finch", "-m", "The calls of Tuesday", "-o", "json")).id;
 }
 
 async function photograph(browser, link, review) {

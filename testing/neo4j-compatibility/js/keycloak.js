@@ -72,7 +72,7 @@ const tool = (name, more) => agent.callTool({ name, arguments: { graph: "shop", 
 await tool("start_branch", { name: "agent/mia/honey" });
 assert.ok((await tool("write", { branch: "main", cypher: "CREATE (:Product)" })).isError);
 await tool("write", { branch: "agent/mia/honey", cypher: "CREATE (:Product {name: 'Honey'})" });
-const [review] = JSON.stringify(await tool("merge", { from: "agent/mia/honey" })).match(/rv_\w+/);
+const { review } = (await tool("merge", { from: "agent/mia/honey" })).structuredContent;
 const headers = { Authorization: `Bearer ${kept.tokens.access_token}` };
 assert.equal((await fetch(`${url}/v1/graphs`, { headers })).status, 401);
 

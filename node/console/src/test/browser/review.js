@@ -1,6 +1,18 @@
 /** An agent asks for a merge by MCP. A person corrects, decides and merges in the browser. */
 import assert from "node:assert/strict";
-import { NODE_LINK, NODE_URL, api, checkAccessibility, checkView, context, end, link, page, step } from "./browser.js";
+import {
+    NODE_LINK,
+    NODE_TOKEN,
+    NODE_URL,
+    api,
+    checkAccessibility,
+    checkView,
+    context,
+    end,
+    link,
+    page,
+    step,
+} from "./browser.js";
 
 const GRAPH = "/v1/graphs/supply";
 const BRANCH = "agent/lead-times";
@@ -174,7 +186,7 @@ await step("nothing typed is lost while the server does not answer", async () =>
     assert.equal(await page.getByLabel(/What should agent change/).inputValue(), "Call Nordform");
     await context.setOffline(false);
     await page.getByText("sent it back: Call Nordform").waitFor();
-    assert.equal((await state()).returned.message, "Call Nordform");
+    assert.equal((await state()).timeline.at(-1).text, "Call Nordform");
 });
 
 await step("a commit that the reviewer has not seen is not merged", async () => {
@@ -216,7 +228,7 @@ await step("a merge whose answer is lost is made once, and has exactly the chose
 
 await step("undo opens a review of the state before", async () => {
     await page.getByRole("button", { name: "Undo" }).click();
-    await page.waitForURL((url) => !url.href.includes(review));
+    await page.waitForURL((url) => !url.pathname.endsWith(`/${review}`));
     await page.getByRole("button", { name: /^Merge \d+ changes$/ }).waitFor();
 });
 
@@ -234,7 +246,7 @@ await step("a change of the schema is explained, and the author reads why it was
     await page.getByRole("button", { name: "Reject the changes" }).click();
     await page.getByRole("heading", { name: "Closed without a merge" }).waitFor();
     const { reviews } = await tool("reviews", { review: id });
-    assert.equal(reviews[0].reason, "The queries use this name");
+    assert.match(JSON.stringify(reviews[0]), /rejected.*The queries use this name/);
     await page.goBack();
 });
 
@@ -316,6 +328,14 @@ await step("the review of a memory has neither later commits nor later facts", a
     await page.getByRole("heading", { name: "Closed without a merge" }).waitFor();
     const { facts } = await memory("recall", {});
     assert.equal(facts.map((each) => each.text).join(), "Later");
+
+    await page.getByRole("link", { name: "Next review: #2" }).click();
+    await page.locator(".entry", { hasText: "Later" }).waitFor();
+    await memory("remember", { facts: [{ text: "Latest" }] });
+    await page.getByText("agent has 1 newer fact").waitFor();
+    assert.equal(await page.locator(".entry").count(), 1);
+    await page.getByRole("button", { name: "Add to this review" }).click();
+    await page.locator(".entry", { hasText: "Latest" }).waitFor();
     await page.goto(before);
 });
 
@@ -375,14 +395,18 @@ await step("the review of a week shows every fact and all rivals without a click
 });
 
 await step("only a new fact can be erased, and a fact that has changed again is shown anew", async () => {
-    await entry("4711").getByRole("button").click();
+    await entry("4711")
+        .getByRole("button", { name: /^Leave out/ })
+        .click();
     await dialog.getByText("That is permanent").waitFor();
     const answer = page.waitForResponse(/leave-out/);
     await dialog.getByRole("button", { name: "Leave out and erase" }).click();
     assert.equal((await (await answer).json()).erasures.length, 1);
     await entry("4711").waitFor({ state: "detached" });
 
-    await entry("Rome").getByRole("button").click();
+    await entry("Rome")
+        .getByRole("button", { name: /^Leave out/ })
+        .click();
     await dialog.getByText("The refused text stays in the history of the branch").waitFor();
     assert.equal(await dialog.getByRole("button", { name: /erase/ }).count(), 0);
     await remember(agent, { text: "Ada lives in Bern.", replaces: [known[0]] });
@@ -403,14 +427,83 @@ await step("only a new fact can be erased, and a fact that has changed again is 
     await page.goto(beforeWeek);
 });
 
-await step("a reader sees why there is no merge", async () => {
-    const { token } = await api("POST", "/v1/tokens", { name: "reader" });
+async function signIn(token) {
     const { secret } = await (await context.request.post(link("/v1/session"), { data: { token } })).json();
     await page.evaluate((half) => localStorage.setItem("hedgerow:session", half), secret);
     await page.reload();
-    await page.getByText("You may not merge into main").waitFor();
+}
+
+const CRM = "/v1/graphs/crm";
+const crm = (cypher) => api("POST", `${CRM}/query`, { at: BRANCH, cypher }, agent);
+const button = (name, within = page) => within.getByRole("button", { name, exact: true });
+const conversation = page.locator("#conversation");
+
+await step("a rare value leads to its row, and half of a move is not left out unawares", async () => {
+    await api("POST", "/v1/graphs", { name: "crm" });
+    await api("POST", `${CRM}/query`, {
+        cypher: "CREATE (d:D {name: 'deal'})-[:WITH]->(:C {name: 'x'})<-[:FOR]-(d), (:C {name: 'y'}), (:C {name: 'z'})",
+    });
+    await api("POST", `${CRM}/branches`, { name: BRANCH }, agent);
+    await crm("MATCH ()-[r]->() DELETE r");
+    await crm(`MATCH (d:D), (y {name: 'y'}), (z {name: 'z'}) CREATE (d)-[:WITH]->(y)<-[:FOR]-(d)-[:FOR]->(z)
+        FOREACH (i IN range(1, 25) | CREATE (:A {name: 'a' + i, role: CASE i WHEN 17 THEN 'admin' ELSE 'user' END}))`);
+    await api("POST", `${CRM}/reviews`, { from: BRANCH, title: "Accounts" }, agent);
+    await page.goto(link("/g/crm/reviews/1"));
+    await page.getByText("1 WITH moved").waitFor();
+    await button('Leave out D "deal" -FOR-> C "x"').click();
+    await page.keyboard.press("Enter");
+    await dialog.getByRole("checkbox").first().check();
+    await dialog.getByRole("checkbox").last().check();
+    await button("Leave out", dialog).click();
+    await button("Merge 27 changes").waitFor();
+
+    const rare = page.locator(".rare-value", { hasText: "role is admin in only 1 of 25" });
+    await button("Show the row", rare).click();
+    await button('Comment on A "a17"', rare).click();
+    await page.keyboard.type("Why an admin?");
+    await button("Comment", dialog).click();
+    await conversation.locator("li", { hasText: /a17.*Why an admin/ }).waitFor();
+});
+
+await step("the second round keeps the first, and shows only what differs", async () => {
+    await button("Send back").click();
+    await page.getByLabel(/What should agent change/).fill("No admins");
+    await button("Send back").click();
+    await conversation.getByText("No admins").waitFor();
+    await crm("MATCH (a {name: 'a17'}), (b {name: 'a3'}) SET a.role = 'user', b.role = 'owner'");
+    await signIn(agent);
+    await page.getByLabel("Your comment").fill("Done as asked.");
+    await button("Comment and resubmit").click();
+    await conversation.getByText("agent resubmitted it").waitFor();
+
+    await signIn(NODE_TOKEN);
+    await page.getByRole("heading", { name: "Accounts #1" }).waitFor();
+    await button("Changes since your last review").click();
+    await page.locator("#changes").getByText("user → owner").waitFor();
+    await page.getByLabel("Your comment").fill("The PIN is 1234");
+    await button("Comment").click();
+    await button("Redact", conversation.locator("li", { hasText: "1234" })).click();
+    await button("Remove it permanently").click();
+    await conversation.getByText("Redacted by admin").waitFor();
+    assert.deepEqual(await conversation.locator(".event-text").allTextContents(), [
+        "Why an admin?",
+        "No admins",
+        "Done as asked.",
+        "Redacted by admin",
+    ]);
+    assert.equal(await page.locator(".change-row").count(), 2);
+    assert.equal(await page.locator(".leave-out").count(), 0);
+    await button("Merge 27 changes").click();
+    await conversation.getByText("admin merged it").waitFor();
+    await checkAccessibility("second round");
+    await page.goto(beforeWeek);
+});
+
+await step("a reader sees why there is no merge", async () => {
+    await signIn((await api("POST", "/v1/tokens", { name: "reader" })).token);
+    await page.getByText("reader may not merge into main").waitFor();
     assert.ok(await mergeButton.isDisabled());
-    assert.equal(await page.getByRole("button", { name: /^(Send back|Reject)$/ }).count(), 0);
+    assert.equal(await page.getByRole("button", { name: /^(Send back|Reject)$/, disabled: true }).count(), 2);
 });
 
 await end();

@@ -348,6 +348,8 @@ export interface ChangeGroupPage {
     /** The changes of the whole review by label */
     summary: Record<string, Counts>;
     groups: ChangeGroup[];
+    /** Why no row or group can be left out or commented on */
+    selectionRefusal?: string;
     next?: string;
 }
 
@@ -2490,6 +2492,8 @@ export interface Review {
     notAutomatic?: string;
     /** Absent if there are none and none are needed, and in lists */
     approvals?: Approvals;
+    /** Absent in lists */
+    refusals?: ReviewRefusals;
     /** Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows. */
     standing: boolean;
 }
@@ -2621,6 +2625,21 @@ export interface ReviewPage {
     graph: string;
     reviews: Review[];
     next?: string;
+}
+
+/** Why the caller's rights or the state of the review rule out an action; absent if they do not. A request can still fail for its arguments. */
+export interface ReviewRefusals {
+    /** Absent if an administrator's reason would allow it. Without an `effect`, it covers only the rights. */
+    merge?: string;
+    approve?: string;
+    /** Applies to returning the review, resolving its conflicts and adding newer facts */
+    decide?: string;
+    leaveOut?: string;
+    close?: string;
+    resubmit?: string;
+    comment?: string;
+    redact?: string;
+    undo?: string;
 }
 
 /** A revoked key. */

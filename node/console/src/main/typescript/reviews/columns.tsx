@@ -102,7 +102,10 @@ function Column({ of: column }: { of: ColumnSummary }) {
 }
 
 export function ColumnSummaries({ group, ...context }: Context & { group: ChangeGroup }) {
-    const columns = group.columns.toSorted((one, other) => Number(one.scope !== "") - Number(other.scope !== ""));
+    // The first column of the table already names the nodes.
+    const columns = group.columns
+        .filter(({ property, name }) => property || name !== "node")
+        .toSorted((one, other) => Number(one.scope !== "") - Number(other.scope !== ""));
     const key = ({ scope, property, name }: ColumnSummary) => `${scope} ${property} ${name}`;
     return (
         columns.length > 0 && (

@@ -130,6 +130,8 @@ interface ConflictOptions {
     branches: { from: string; into: string };
     schema: Schema | undefined;
     isMemory?: boolean;
+    /** Why the caller cannot decide. */
+    refusal?: string | undefined;
     /** Stores a decision. */
     decide: (item: ReviewConflict, chosen: { take: Take } | { value: Json }) => Promise<void> | void;
     /** The reviewer has committed to the branch. An import has none. */
@@ -155,7 +157,7 @@ function OpenConflict({
     const name = conflict.caption ?? (node && caption(schema, type, key, node.properties));
 
     const resolve = async () => {
-        if (take === null || busy) {
+        if (take === null || busy || options.refusal) {
             return;
         }
         setBusy(true);
@@ -273,7 +275,13 @@ function OpenConflict({
                     </Button>
                 )}
                 {conflict.kind === "id-collision" && <Unify {...options} label="Keep both" />}
-                <Button small primary disabled={take === null || busy} onClick={() => void resolve()}>
+                <Button
+                    small
+                    primary
+                    title={options.refusal}
+                    disabled={take === null || busy || !!options.refusal}
+                    onClick={() => void resolve()}
+                >
                     Resolve <kbd>↵</kbd>
                 </Button>
             </footer>

@@ -1,6 +1,6 @@
 /** Requests to merge a branch, and what their merge would do. */
 import { useEffect, useRef, useState } from "react";
-import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import type { ChangeGroup, ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
 import { after, get, graphPath, useGraphQueries } from "../base/data";
 import { refreshMs } from "../base/live";
@@ -56,6 +56,8 @@ export interface Seen {
     fromCommit: string;
     intoCommit: string;
     decisions: string;
+    /** The event whose version the changes are compared with, instead of the target branch. */
+    since?: number | undefined;
 }
 
 export const hasEntries = (groups: ChangeGroup[]): boolean => groups.some((group) => group.entry);
@@ -63,12 +65,16 @@ export const hasEntries = (groups: ChangeGroup[]): boolean => groups.some((group
 /** Whether a decision was refused because the review is no longer what the page shows. */
 export const isStale = (error: unknown): boolean => error instanceof Problem && error.code === "precondition_failed";
 
-const pinned = ({ intoCommit }: Seen): string => intoCommit && `&intoCommit=${intoCommit}`;
+const pinned = ({ intoCommit, since }: Seen): string =>
+    (intoCommit && `&intoCommit=${intoCommit}`) + (since ? `&since=${since}` : "");
 
 /** A memory's facts are read without a click. They are one page, which keeps the reviewer's place when it is read again. */
 export const useGroups = (seen: Seen, label: string, isStanding: boolean) =>
     useInfiniteQuery({
         queryKey: ["changes", seen.graph, seen.review, seen, label],
+        // One comparison must not be shown under the heading of another.
+        placeholderData: (data: InfiniteData<ChangeGroupPage, string> | undefined, query) =>
+            (query?.queryKey[3] as Seen | undefined)?.since === seen.since ? data : undefined,
         queryFn: async ({ signal, pageParam }) => {
             const read = (limit: number, position: string) =>
                 get<ChangeGroupPage>(

@@ -3,7 +3,7 @@ import { Fragment } from "react";
 import { CalendarDays, FolderGit2, Pin, TriangleAlert } from "lucide-react";
 import type { ChangeGroup, ReviewEntry } from "../base/api";
 import { isSingleKey } from "../overlays";
-import { LeaveOutButton, Sign } from "./row";
+import { RowActions, type RowOptions, Sign } from "./row";
 import { Text, beginning } from "./text";
 
 /** Characters of a text in the name of its button. */
@@ -38,7 +38,8 @@ const Quoting = ({ of }: { of: string }) => (
     </span>
 );
 
-function Entry({ group, leaveOut }: { group: ChangeGroup; leaveOut: ((what: string) => void) | undefined }) {
+function Entry({ group, options }: { group: ChangeGroup; options: RowOptions }) {
+    const { leaveOut } = options;
     const entry = group.entry!;
     const { kind, heading, text, before, about, scope, when, pinned, notes, warnings } = entry;
     const what = beginning(text ?? before[0] ?? "", NAMED, 1);
@@ -51,7 +52,7 @@ function Entry({ group, leaveOut }: { group: ChangeGroup; leaveOut: ((what: stri
             onKeyDown={(event) => {
                 if (leaveOut && event.key === "x" && isSingleKey(event.nativeEvent)) {
                     event.preventDefault();
-                    leaveOut(what);
+                    leaveOut(group.id, what);
                 }
             }}
         >
@@ -97,19 +98,13 @@ function Entry({ group, leaveOut }: { group: ChangeGroup; leaveOut: ((what: stri
                     </p>
                 ))}
             </div>
-            {leaveOut && <LeaveOutButton what={what} onClick={() => leaveOut(what)} />}
+            <RowActions id={group.id} what={what} options={options} />
         </div>
     );
 }
 
 /** @param groups only those with an entry */
-export const Entries = ({
-    groups,
-    leaveOut,
-}: {
-    groups: ChangeGroup[];
-    leaveOut: ((id: string, what: string) => void) | undefined;
-}) =>
+export const Entries = ({ groups, options }: { groups: ChangeGroup[]; options: RowOptions }) =>
     groups.map((group, index) => {
         const [entry, previous] = [group.entry!, groups[index - 1]?.entry];
         // an entity can have the name of the heading of marked entries
@@ -122,7 +117,7 @@ export const Entries = ({
                         <Text of={entry.heading} inline />
                     </h3>
                 )}
-                <Entry group={group} leaveOut={leaveOut && ((what) => leaveOut(group.id, what))} />
+                <Entry group={group} options={options} />
             </Fragment>
         );
     });

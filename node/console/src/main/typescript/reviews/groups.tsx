@@ -2,14 +2,15 @@
 import { type FormEvent, useEffect, useState } from "react";
 import type { Change, ChangeGroup, ChangeOutline, Diff, LeaveOutResult, Review, ReviewEntry } from "../base/api";
 import { count, plural } from "../base/format";
-import { Button, Failure, Time } from "../base/parts";
+import { Button, Failure } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { ColumnSummaries } from "./columns";
 import { CHANGES, type Seen, changesPath, isStale, reviewPath, useGroupRows } from "./data";
 import { Entries, EntryTexts } from "./entries";
-import { ChangeRow, Ends, LeaveOutButton, type RowOptions, Sign } from "./row";
+import { ChangeRow, Ends, RowActions, type RowOptions, Sign } from "./row";
 import { ChangeTable, ROWS_MIN, tableKey } from "./table";
+import { CommentForm, type Topic } from "./timeline";
 
 /** Splits a list by a key, in the order in which the keys first occur. */
 function partition<T>(all: T[], key: (each: T) => string): [string, T[]][] {
@@ -68,7 +69,7 @@ function Group({ group, seen, options: given }: { group: ChangeGroup; seen: Seen
                     <div className="change-head">
                         {recreated ? <span className="muted">{title}</span> : <b>{title}</b>}
                     </div>
-                    {leaveOut && <LeaveOutButton what={title!} onClick={() => leaveOut(id, title!)} />}
+                    <RowActions id={id} what={title!} options={given} />
                 </div>
             )}
             {many ? (
@@ -272,42 +273,36 @@ function consequence({ text, before, erasable }: ReviewEntry, author: string): s
     }`;
 }
 
-/** The node lists so many changes. In a memory, one of them can be several rows. */
-const LISTED = 100;
-
-const unlisted = (changes: string[], rows: number): number =>
-    changes.length === 0 || changes.length >= LISTED ? rows : 0;
-
-const Lines = ({ of, total }: { of: string[]; total: number }) => (
-    <ul className="change-lines">
-        {of.map((line, index) => (
-            <li key={index}>{line}</li>
-        ))}
-        {total > of.length && <li>… {plural(total - of.length, "row")}</li>}
-    </ul>
-);
-
+/** @param selectionRefusal why no row can be left out or commented on */
 export function Groups({
     groups,
     seen,
-    author,
-    mayMerge,
+    review,
+    selectionRefusal,
     options: given,
 }: {
     groups: ChangeGroup[];
     seen: Seen;
-    author: string;
-    mayMerge: boolean;
+    review: Review;
+    selectionRefusal: string | undefined;
     options: RowOptions;
 }) {
+    const { author, merged, refusals = {} } = review;
+    const offersLeaveOut = !merged && !seen.since && !refusals.decide;
+    const leaveOutRefusal = offersLeaveOut ? (refusals.leaveOut ?? selectionRefusal) : undefined;
+    const [topic, setTopic] = useState<Topic | null>(null);
     const [chosen, setChosen] = useState<Chosen | null>(null);
     const options = {
         ...given,
         whole: async (change: Change) => (await request<Diff>("GET", changesPath(seen, change.view.id))).changes[0]!,
-        leaveOut: mayMerge
-            ? (id: string, what: string, isHalfOfMove = false) =>
-                  setChosen({ id, what, isHalfOfMove, entry: groups.find((each) => each.id === id)?.entry })
-            : undefined,
+        comment:
+            refusals.comment || selectionRefusal ? undefined : (id: string, what: string) => setTopic({ id, what }),
+        leaveOutRefusal,
+        leaveOut:
+            offersLeaveOut && !leaveOutRefusal
+                ? (id: string, what: string, isHalfOfMove = false) =>
+                      setChosen({ id, what, isHalfOfMove, entry: groups.find((each) => each.id === id)?.entry })
+                : undefined,
     };
     // the button that had the focus goes with its row
     const onCommitted = () => {
@@ -316,8 +311,19 @@ export function Groups({
     };
     return (
         <>
+            {leaveOutRefusal && <p className="refusal">{leaveOutRefusal}</p>}
             <PlainGroups groups={groups.filter((group) => !group.entry)} seen={seen} options={options} />
-            <Entries groups={groups.filter((group) => group.entry)} leaveOut={options.leaveOut} />
+            <Entries groups={groups.filter((group) => group.entry)} options={options} />
+            {topic && (
+                <Dialog label="Comment" className="form-dialog" onClose={() => setTopic(null)}>
+                    <CommentForm
+                        review={review}
+                        commit={merged ? undefined : seen.fromCommit}
+                        topic={topic}
+                        onClose={() => setTopic(null)}
+                    />
+                </Dialog>
+            )}
             {chosen && (
                 <LeaveOutDialog
                     {...{ seen, author, chosen }}
@@ -328,21 +334,3 @@ export function Groups({
         </>
     );
 }
-
-export const LeftOutSection = ({ review }: { review: Review }) =>
-    review.leftOut && (
-        <section>
-            <h2>Left out</h2>
-            {review.leftOut.map(({ commit, actor, at, reason, rows, changes }) => (
-                <div key={commit} className="left-out">
-                    <p>
-                        <b>{actor}</b> {reason}{" "}
-                        <span className="muted">
-                            <Time of={at} />
-                        </span>
-                    </p>
-                    <Lines of={changes} total={unlisted(changes, rows)} />
-                </div>
-            ))}
-        </section>
-    );

@@ -13,7 +13,9 @@ import { type ReviewState, reviewPath, useReviews } from "./data";
 export function ReviewRow({ graph, review }: { graph: string; review: Review }) {
     return (
         <Link to={{ view: "review", graph, id: review.id }} className="list-row review-row" data-row>
-            <b>{review.title || review.from}</b>
+            <b>
+                {review.title || review.from} <span className="muted">#{review.id}</span>
+            </b>
             <span className="states">{review.state === "returned" && <Chip tone="warn">returned</Chip>}</span>
             <span className="muted ellipsis">{review.author}</span>
             <span className="muted time">

@@ -2,12 +2,13 @@
 import { type ReactNode, useState } from "react";
 import { Bot, CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
 import type { Approvals, Review, ReviewEffect } from "../base/api";
-import { client, useCaller } from "../base/data";
+import { useCaller } from "../base/data";
 import { plural, short } from "../base/format";
-import { Button, Failure, Link, Time } from "../base/parts";
+import { Button, Link, Time } from "../base/parts";
 import { go } from "../base/place";
 import { requestOnce } from "../base/request";
-import { isStale, reviewPath } from "./data";
+import { useAction } from "./action";
+import { isStale, reviewPath, useReviews } from "./data";
 
 function Gate({
     tone,
@@ -43,22 +44,6 @@ function ApprovalGate({ needed, users, overridden }: Approvals) {
             {users.join(", ")}
         </Gate>
     );
-}
-
-/** Runs an action once at a time, and shows why it failed, or that its answer was lost. */
-function useAction() {
-    const [error, setError] = useState<Error | null>(null);
-    const [busy, setBusy] = useState(false);
-    const [isLost, setLost] = useState(false);
-    const run = async (work: (onLost: () => void) => Promise<unknown>) => {
-        setBusy(true);
-        setError(null);
-        await work(() => setLost(true)).catch(setError);
-        await client.invalidateQueries();
-        setBusy(false);
-        setLost(false);
-    };
-    return { busy, error, isLost, run };
 }
 
 /** The places of violations that concern no single row. */
@@ -158,6 +143,8 @@ const mergeText = ({ schema, datasets, recreated }: ReviewEffect, changes: numbe
             ? "Merge the dataset changes"
             : "Merge the equal rows";
 
+const OUTDATED = "The review has changed: show the new changes first";
+
 /** What a reviewer can answer instead of a merge. */
 type Answer = "return" | "close";
 
@@ -207,8 +194,7 @@ export function MergeCard({
     graph,
     review,
     effect,
-    mayMerge,
-    mayWrite,
+
     isCurrent,
     changes,
     onStale,
@@ -216,9 +202,6 @@ export function MergeCard({
     graph: string;
     review: Review;
     effect: ReviewEffect;
-    mayMerge: boolean;
-    /** To the merged branch, which allows closing its review. */
-    mayWrite: boolean;
     /** Whether the reviewer sees what would be merged now. */
     isCurrent: boolean;
     changes: number;
@@ -233,14 +216,15 @@ export function MergeCard({
     const { needed = 0, users = [] } = review.approvals ?? {};
     const lacksApprovals = users.length < needed;
     const needsReason = failed || lacksApprovals || effect.foreignCommits !== undefined;
-    const mayApprove = mayMerge && caller !== undefined && caller.user === caller.name && !users.includes(caller.name);
-    const blocked =
-        !mayMerge ||
-        effect.objection !== undefined ||
-        !isCurrent ||
-        effect.openConflicts > 0 ||
-        effect.violations.length > 0 ||
-        (needsReason && reason.trim() === "");
+    const { refusals = {} } = review;
+    const offersApproval =
+        caller !== undefined && (needed > 0 || caller.user === caller.name) && !users.includes(caller.name);
+    const mergeRefusal =
+        refusals.merge ??
+        (!isCurrent ? OUTDATED : needsReason && reason.trim() === "" ? "Enter a reason to merge anyway" : undefined);
+    const approveRefusal = refusals.approve ?? (isCurrent ? undefined : OUTDATED);
+    const reasons = new Set([mergeRefusal, offersApproval && approveRefusal, refusals.decide, refusals.close]);
+    const unless = (refusal: string | undefined) => ({ disabled: action.busy || !!refusal, title: refusal });
     const path = reviewPath(graph, review.id);
     const merge = () =>
         action.run((onLost) => {
@@ -253,16 +237,6 @@ export function MergeCard({
             <h2>
                 <GitMerge /> Merge into {review.into}
             </h2>
-            {!mayMerge && (
-                <Gate tone="changed" icon={<CircleAlert />} title={`You may not merge into ${review.into}`}>
-                    Your review still helps those who may.
-                </Gate>
-            )}
-            {mayMerge && effect.objection && (
-                <Gate tone="changed" icon={<CircleAlert />} title="Someone else has to merge">
-                    {effect.objection}
-                </Gate>
-            )}
             {review.standing && (
                 <Gate tone="muted" icon={<Bot />} title={`The memory of ${review.author}`}>
                     This review covers its branch up to {short(effect.fromCommit)}, and rejecting it removes these
@@ -276,7 +250,7 @@ export function MergeCard({
             )}
             {review.approvals && <ApprovalGate {...review.approvals} />}
             <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
-            {needsReason && mayMerge && caller?.right === "administer" && (
+            {needsReason && !refusals.merge && (
                 <label className="reason">
                     Reason to merge{" "}
                     {failed
@@ -294,12 +268,12 @@ export function MergeCard({
             )}
             {answer === null ? (
                 <div className="merge-actions">
-                    <Button primary disabled={blocked || action.busy} onClick={() => void merge()}>
-                        {action.busy ? "Merging …" : mergeText(effect, changes)}
+                    <Button primary {...unless(mergeRefusal)} onClick={() => void merge()}>
+                        {action.busy ? "Working …" : mergeText(effect, changes)}
                     </Button>
-                    {mayApprove && (
+                    {offersApproval && (
                         <Button
-                            disabled={action.busy || !isCurrent}
+                            {...unless(approveRefusal)}
                             onClick={() =>
                                 void action.run((onLost) =>
                                     requestOnce(
@@ -313,15 +287,19 @@ export function MergeCard({
                             Approve
                         </Button>
                     )}
-                    {mayMerge && (
-                        <Button disabled={action.busy} onClick={() => setAnswer("return")}>
-                            Send back
-                        </Button>
-                    )}
-                    {(mayMerge || mayWrite) && (
-                        <Button disabled={action.busy} onClick={() => setAnswer("close")}>
-                            Reject
-                        </Button>
+                    <Button {...unless(refusals.decide)} onClick={() => setAnswer("return")}>
+                        Send back
+                    </Button>
+                    <Button {...unless(refusals.close)} onClick={() => setAnswer("close")}>
+                        Reject
+                    </Button>
+                    {[...reasons].map(
+                        (text) =>
+                            text && (
+                                <p key={text} className="refusal">
+                                    {text}
+                                </p>
+                            ),
                     )}
                 </div>
             ) : (
@@ -335,7 +313,7 @@ export function MergeCard({
                             requestOnce(
                                 `${path}/${answer}`,
                                 answer === "return"
-                                    ? { message: text }
+                                    ? { message: text, ifFrom: effect.fromCommit }
                                     : { reason: text, ifFrom: review.standing ? effect.fromCommit : undefined },
                                 onLost,
                             ).then(
@@ -352,13 +330,7 @@ export function MergeCard({
                     }
                 />
             )}
-            {action.isLost && (
-                <p className="lost-answer" role="status">
-                    The connection broke before the answer. The page asks the server what happened, and nothing happens
-                    twice.
-                </p>
-            )}
-            {action.error && <Failure error={action.error} />}
+            {action.status}
         </section>
     );
 }
@@ -386,6 +358,8 @@ export function EndCard({ graph, review }: { graph: string; review: Review }) {
             go({ view: "review", graph, id: opened.id });
         });
     const merged = review.state === "merged";
+    const waiting = useReviews(graph, "open").data?.reviews.filter((each) => each.standing && each.id !== review.id);
+    const next = review.standing && (waiting?.find((each) => each.from === review.from) ?? waiting?.at(-1));
     return (
         <section className="card merge-card">
             <h2>
@@ -405,7 +379,6 @@ export function EndCard({ graph, review }: { graph: string; review: Review }) {
                     </>
                 }
             >
-                {review.reason}
                 {review.merged && (
                     <Link to={{ view: "query", graph, at: review.merged }}>
                         <code>{review.merged}</code>
@@ -416,15 +389,23 @@ export function EndCard({ graph, review }: { graph: string; review: Review }) {
             {review.merged && (
                 <div className="merge-actions">
                     <Button
-                        disabled={action.busy}
+                        disabled={action.busy || !!review.refusals?.undo}
                         onClick={() => void undo()}
                         title="Opens a review that reverts to the state before"
                     >
                         <Undo2 /> Undo
                     </Button>
+                    {review.refusals?.undo && <p className="refusal">{review.refusals.undo}</p>}
                 </div>
             )}
-            {action.error && <Failure error={action.error} />}
+            {next && (
+                <div className="merge-actions">
+                    <Link className="button primary" to={{ view: "review", graph, id: next.id }}>
+                        Next review: #{next.id}
+                    </Link>
+                </div>
+            )}
+            {action.status}
         </section>
     );
 }

@@ -1,6 +1,6 @@
 /** One changed row, as the node presents it. */
 import { type KeyboardEvent, createContext, use, useState } from "react";
-import { ArrowRight, CircleMinus } from "lucide-react";
+import { ArrowRight, CircleMinus, MessageSquare } from "lucide-react";
 import type { Caption, Change, ChangedField, Json, Schema } from "../base/api";
 import { Button, Failure, Link, TypeName } from "../base/parts";
 import { hue, keyText } from "../base/values";
@@ -30,6 +30,9 @@ export interface RowOptions {
     whole?: (change: Change) => Promise<Change>;
     /** Asks to leave a row or a group out. */
     leaveOut?: ((id: string, what: string, isHalfOfMove?: boolean) => void) | undefined;
+    /** Why `leaveOut` is absent, for a caller who may otherwise decide the review. */
+    leaveOutRefusal?: string | undefined;
+    comment?: ((id: string, what: string) => void) | undefined;
     draw?: ((change: Change) => void) | undefined;
 }
 
@@ -42,11 +45,34 @@ export function Sign({ op }: { op: Change["op"] }) {
     );
 }
 
-export const LeaveOutButton = ({ what, onClick }: { what: string; onClick: () => void }) => (
-    <Button small className="leave-out" title="Leave out" aria-label={`Leave out ${what}`} onClick={onClick}>
-        <CircleMinus /> Leave out
-    </Button>
-);
+export const hasActions = (options: RowOptions): boolean =>
+    !!(options.comment ?? options.leaveOut ?? options.leaveOutRefusal);
+
+/** The buttons of a row or a group. */
+export function RowActions({ id, what, options }: { id: string; what: string; options: RowOptions }) {
+    const { comment, leaveOut, leaveOutRefusal } = options;
+    return (
+        <span className="change-actions">
+            {comment && (
+                <Button small title="Comment" aria-label={`Comment on ${what}`} onClick={() => comment(id, what)}>
+                    <MessageSquare />
+                </Button>
+            )}
+            {(leaveOut || leaveOutRefusal) && (
+                <Button
+                    small
+                    className="leave-out"
+                    disabled={!leaveOut}
+                    title={leaveOutRefusal ?? "Leave out"}
+                    aria-label={`Leave out ${what}`}
+                    onClick={() => leaveOut!(id, what)}
+                >
+                    <CircleMinus /> Leave out
+                </Button>
+            )}
+        </span>
+    );
+}
 
 const Name = ({ of }: { of: Caption }) => (
     <>
@@ -220,7 +246,6 @@ export function ChangeRow({
     options: RowOptions;
     group?: { id: string; title: string } | undefined;
 }) {
-    const { leaveOut } = options;
     const { id, label, nodes, fields, subject } = change.view;
     const [first, second] = [nodes[0]!, nodes[1]];
     const isUpdate = change.op === "update";
@@ -257,7 +282,7 @@ export function ChangeRow({
                     <bdi>{label}</bdi> {group?.title}
                 </span>
             </div>
-            {leaveOut && <LeaveOutButton what={subject} onClick={() => leaveOut(group?.id ?? id, subject)} />}
+            <RowActions id={group?.id ?? id} what={subject} options={options} />
             {list(shown.filter((each) => !isFolded(each)))}
             {folded.length > 0 && (
                 <details>

@@ -2,7 +2,19 @@
 import { useState } from "react";
 import type { Change, ChangedField } from "../base/api";
 import { text } from "../base/values";
-import { ChangeRow, Cut, Field, LeaveOutButton, type RowOptions, Sign, Subject, Value, isQuery, rowKeys } from "./row";
+import {
+    ChangeRow,
+    Cut,
+    Field,
+    RowActions,
+    type RowOptions,
+    Sign,
+    Subject,
+    Value,
+    hasActions,
+    isQuery,
+    rowKeys,
+} from "./row";
 import { escaped } from "./text";
 
 /** Fewer rows, and rows with more properties, are listed one after the other. */
@@ -53,9 +65,9 @@ function Row({ change, columns, options }: { change: Change; columns: string[]; 
                     </td>
                 );
             })}
-            {options.leaveOut && (
+            {hasActions(options) && (
                 <td className="row-action">
-                    <LeaveOutButton what={subject} onClick={() => options.leaveOut!(id, subject)} />
+                    <RowActions id={id} what={subject} options={options} />
                 </td>
             )}
         </tr>
@@ -125,7 +137,7 @@ export function ChangeTable({
                                 )}
                             </th>
                         ))}
-                        {options.leaveOut && <td className="row-action" />}
+                        {hasActions(options) && <td className="row-action" />}
                     </tr>
                 </thead>
                 <tbody>

@@ -7,10 +7,12 @@ export function ReviewTabs({
     effect,
     conflicts,
     changes,
+    comments,
 }: {
     effect: ReviewEffect;
     conflicts: number;
     changes: number;
+    comments: number;
 }) {
     const { failedChecks, openConflicts, schema } = effect;
     const tabs = [
@@ -28,6 +30,7 @@ export function ReviewTabs({
             note: openConflicts > 0 ? <Chip tone="warn">{count(openConflicts)} open</Chip> : conflicts,
         },
         { id: "changes", title: "Changes", exists: true, note: count(changes) },
+        { id: "conversation", title: "Conversation", exists: true, note: count(comments) },
     ];
     return (
         <div className="review-tabs" role="navigation" aria-label="Parts of the review">

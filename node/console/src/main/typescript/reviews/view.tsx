@@ -3,24 +3,24 @@ import { useState } from "react";
 import { ArrowRight, Bot, GitBranch, RefreshCw, SquareTerminal } from "lucide-react";
 import type { ChangeGroup, Commit, Review, ReviewEffect, Schema } from "../base/api";
 import { client, useBranch, useCommits, useSchema } from "../base/data";
-import { count, totals } from "../base/format";
+import { count, plural, totals } from "../base/format";
 import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../base/parts";
+import { requestOnce } from "../base/request";
 import { Bar } from "../frame";
+import { useAction } from "./action";
 import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
-import { decide, type Seen, hasEntries, useComparisons, useConflicts, useGroups, useReview } from "./data";
+import { decide, type Seen, hasEntries, reviewPath, useComparisons, useConflicts, useGroups, useReview } from "./data";
 import { DrawingCard } from "./drawing";
 import { DatasetSection, EffectSections, SchemaSection } from "./effect";
-import { Groups, LeftOutSection } from "./groups";
+import { Groups } from "./groups";
 import { ReviewTabs } from "./tabs";
 import { changedRows } from "./neighbourhood";
 import { EndCard, MergeCard, NoEffectCard } from "./merge";
+import { Text, escaped } from "./text";
+import { EventText, ReviewLink, TimelineCard, verb } from "./timeline";
 
 const COMMITS = 8;
-
-/** A title that was taken from the first line of the message is not repeated. */
-const explanation = ({ title, message }: Review): string =>
-    `${message}\n`.startsWith(`${title}\n`) ? message.slice(title.length).trim() : message;
 
 /** The commits of the branch that the target does not have, up to the reviewed one. Commit ids sort by time. */
 function CommitCard({ graph, branch, ahead, upTo }: { graph: string; branch: string; ahead: number; upTo: string }) {
@@ -57,9 +57,13 @@ function CommitCard({ graph, branch, ahead, upTo }: { graph: string; branch: str
 }
 
 function Heading({ review }: { review: Review }) {
+    const { description, earlier } = review;
+    const returned = review.timeline?.findLast(({ kind }) => kind === "changes-requested");
     return (
         <header>
-            <h1>{review.title || `Merge ${review.from}`}</h1>
+            <h1>
+                {review.title || `Merge ${review.from}`} <span className="muted">#{review.id}</span>
+            </h1>
             <p className="row muted">
                 {review.from.startsWith("agent/") && <Bot aria-label="agent" />}
                 <b>{review.author}</b> proposes
@@ -76,13 +80,87 @@ function Heading({ review }: { review: Review }) {
                     opened <Time of={review.createdAt} />
                 </span>
             </p>
-            {explanation(review) && <p className="message">{explanation(review)}</p>}
-            {review.state === "returned" && review.returned && (
+            {description && (
+                <p className="message">
+                    <Text of={escaped(description)} />
+                </p>
+            )}
+            {earlier && (
                 <p className="message returned">
-                    <b>{review.returned.actor}</b> sent it back: {review.returned.message}
+                    Earlier work of this branch was refused in <ReviewLink graph={review.graph} id={earlier.review} />.{" "}
+                    <b>{earlier.actor}</b> {verb(earlier)}
+                    {(earlier.text || earlier.redactedBy) && ":"} <EventText of={earlier} />
+                </p>
+            )}
+            {review.state === "returned" && returned && (
+                <p className="message returned">
+                    <b>{returned.actor}</b> sent it back: <EventText of={returned} />
                 </p>
             )}
         </header>
+    );
+}
+
+/** Offers the facts that a standing branch has proposed since the reviewed commit. */
+function NewerFacts({ review, onAdded }: { review: Review; onAdded: () => Promise<void> }) {
+    const { graph, id, author, newerFacts, refusals } = review;
+    const action = useAction(["review"]);
+    const add = () =>
+        action.run((onLost) => requestOnce(`${reviewPath(graph, id)}/update`, undefined, onLost).then(onAdded));
+    return (
+        newerFacts !== undefined && (
+            <div className="moved" role="status">
+                {author} has {plural(newerFacts, "newer fact")} for the next review.
+                <Button
+                    small
+                    title={refusals?.decide}
+                    disabled={action.busy || !!refusals?.decide}
+                    onClick={() => void add()}
+                >
+                    Add to this review
+                </Button>
+                {action.status}
+            </div>
+        )
+    );
+}
+
+/** Switches between the whole review and what differs from the version of an earlier event. */
+function SinceSwitch({
+    review,
+    lastReview,
+    since,
+    onChange,
+}: {
+    review: Review;
+    lastReview: number | undefined;
+    since: number | undefined;
+    onChange: (since: number | undefined) => void;
+}) {
+    const event = review.timeline?.find(({ id }) => id === since);
+    return (
+        <div id="since">
+            {event ? (
+                <p className="moved">
+                    <span>
+                        Only what differs since <b>{event.actor}</b> {verb(event)}, <Time of={event.at} />. A merge
+                        still includes all changes.
+                    </span>
+                    <Button small onClick={() => onChange(undefined)}>
+                        Show all changes
+                    </Button>
+                </p>
+            ) : (
+                lastReview !== undefined && (
+                    <p className="moved">
+                        <span>You have reviewed this before.</span>
+                        <Button small onClick={() => onChange(lastReview)}>
+                            Changes since your last review
+                        </Button>
+                    </p>
+                )
+            )}
+        </div>
     );
 }
 
@@ -123,6 +201,15 @@ function OpenReview({
     const [seen, setSeen] = useState(effect);
     const [pending, setPending] = useState(0);
     const [type, setType] = useState("");
+    // Pinned, because each comment of this round moves `review.lastReview`.
+    const [lastReview, setLastReview] = useState(review.lastReview);
+    const [since, setSince] = useState<number>();
+    const compare = (event: number | undefined) => {
+        setSince(event);
+        setType("");
+        document.getElementById("since")?.scrollIntoView({ block: "nearest" });
+    };
+    const startRound = () => since === undefined && setLastReview(review.lastReview);
     const committed = seen.fromCommit !== effect.fromCommit || seen.intoCommit !== effect.intoCommit;
     // commits on the target that leave the effect as it is are offered, but do not block the merge
     const differs =
@@ -134,13 +221,11 @@ function OpenReview({
     const comparisons = useComparisons(graph, review, version);
     const conflicts = useConflicts(graph, review.id, version);
     const state = { graph, review: review.id, ...shown(seen) };
-    const changes = useGroups(state, type, review.standing);
+    const changes = useGroups({ ...state, since }, type, review.standing);
     const changeCount = useChangeCount(state, review, effect);
     const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
     const samples = groups.flatMap((group) => group.samples);
-    const branches = [useBranch(graph, review.from).data, useBranch(graph, review.into).data];
-    const may = (branch: string, what: "write" | "merge") =>
-        branches.find((each) => each?.name === branch)?.may.includes(what) ?? false;
+    const source = useBranch(graph, review.from).data;
     const reread = async () => {
         await client.invalidateQueries({ queryKey: ["review", graph, review.id] });
         return client.getQueryData<Review>(["review", graph, review.id])?.effect;
@@ -170,17 +255,35 @@ function OpenReview({
         <div className="review-body">
             <div className="review-main">
                 <Heading review={review} />
-                <ReviewTabs effect={effect} changes={changeCount} conflicts={conflicts.data?.pages[0]!.total ?? 0} />
+                <ReviewTabs
+                    comments={review.timeline?.filter(({ text }) => text).length ?? 0}
+                    effect={effect}
+                    changes={changeCount}
+                    conflicts={conflicts.data?.pages[0]!.total ?? 0}
+                />
                 {moved && (
                     <p className="moved" role="status">
                         {committed
                             ? `${seen.intoCommit === effect.intoCommit ? review.from : review.into} has new commits.`
                             : "Someone else has decided about conflicts."}
-                        <Button small onClick={() => setSeen(effect)}>
+                        <Button
+                            small
+                            onClick={() => {
+                                setSeen(effect);
+                                startRound();
+                            }}
+                        >
                             <RefreshCw /> Show them
                         </Button>
                     </p>
                 )}
+                <NewerFacts
+                    review={review}
+                    onAdded={() => {
+                        startRound();
+                        return commit();
+                    }}
+                />
                 <EffectSections
                     graph={graph}
                     from={review.from}
@@ -196,6 +299,7 @@ function OpenReview({
                         branches={review}
                         schema={schema}
                         decide={(item, chosen) => deciding(() => decide(graph, review.id, item, chosen))}
+                        refusal={review.refusals?.decide}
                         isMemory={review.standing || hasEntries(groups)}
                         onCommitted={() => void commit()}
                         conflicts={conflicts.data.pages.flatMap((page) => page.conflicts)}
@@ -203,25 +307,29 @@ function OpenReview({
                         more={more(conflicts, "More conflicts")}
                     />
                 )}
+                <SinceSwitch {...{ review, lastReview, since }} onChange={compare} />
                 <Loaded of={changes}>
                     {({ pages }) => (
                         <ChangeSection
                             graph={graph}
-                            drawing={{ review: review.id, version, into: review.into }}
+
                             from={review.from}
                             schema={schema}
-                            mayWrite={may(review.from, "write") && !review.standing}
+                            mayWrite={!review.refusals?.resubmit && !review.standing && !since}
                             onCommitted={() => void commit()}
                             counts={pages[0]!.summary}
                             implied={impliedBy(groups)}
                             changes={samples}
                             {...(groups[0]?.recreated && { empty: "The merge changes no values." })}
+                            {...(since
+                                ? { empty: "No row differs from that version." }
+                                : { drawing: { review: review.id, version, into: review.into } })}
                             list={(options) => (
                                 <Groups
                                     groups={groups}
-                                    seen={state}
-                                    author={review.author}
-                                    mayMerge={may(review.into, "merge")}
+                                    seen={{ ...state, since }}
+                                    review={review}
+                                    selectionRefusal={pages[0]!.selectionRefusal}
                                     options={options}
                                 />
                             )}
@@ -231,7 +339,6 @@ function OpenReview({
                         />
                     )}
                 </Loaded>
-                <LeftOutSection review={review} />
             </div>
             <aside aria-label="Merge">
                 <MergeCard
@@ -241,23 +348,19 @@ function OpenReview({
                     isCurrent={!differs}
                     changes={changeCount}
                     onStale={() => void commit()}
-                    mayMerge={may(review.into, "merge")}
-                    mayWrite={may(review.from, "write")}
                 />
-                <DrawingCard
-                    graph={graph}
-                    review={review.id}
-                    version={version}
-                    branches={review}
-                    schema={schema}
-                    changes={samples}
-                />
-                <CommitCard
-                    graph={graph}
-                    branch={review.from}
-                    ahead={branches.find((each) => each?.name === review.from)?.ahead ?? 0}
-                    upTo={seen.fromCommit}
-                />
+                <TimelineCard review={review} commit={seen.fromCommit} onSince={compare} />
+                {!since && (
+                    <DrawingCard
+                        graph={graph}
+                        review={review.id}
+                        version={version}
+                        branches={review}
+                        schema={schema}
+                        changes={samples}
+                    />
+                )}
+                <CommitCard graph={graph} branch={review.from} ahead={source?.ahead ?? 0} upTo={seen.fromCommit} />
             </aside>
         </div>
     );
@@ -281,7 +384,11 @@ function MergedChanges({ graph, review, schema }: { graph: string; review: Revie
                     implied={impliedBy(groups)}
                     changes={[]}
                     list={(options) => (
-                        <Groups {...{ groups, seen, options }} author={review.author} mayMerge={false} />
+                        <Groups
+                            {...{ groups, seen, options }}
+                            review={review}
+                            selectionRefusal={pages[0]!.selectionRefusal}
+                        />
                     )}
                     more={more(changes, "More changes")}
                 />
@@ -350,7 +457,6 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
                                 {found.merged && schema && (
                                     <MergedChanges graph={graph} review={found} schema={schema} />
                                 )}
-                                <LeftOutSection review={found} />
                             </div>
                             <aside aria-label="Merge">
                                 {isOpen(found) ? (
@@ -358,6 +464,7 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
                                 ) : (
                                     <EndCard graph={graph} review={found} />
                                 )}
+                                <TimelineCard review={found} />
                             </aside>
                         </div>
                     );

@@ -212,6 +212,7 @@ public record ChangeView(
      * name it is in none.
      *
      * @param summary the changes of the whole review by label
+     * @param selectionRefusal why no row or group can be left out or commented on
      */
     @SchemaName("ChangeGroupPage")
     public record Groups(
@@ -219,6 +220,7 @@ public record ChangeView(
             String intoCommit,
             Map<String, Counts> summary,
             List<Group> groups,
+            Optional<String> selectionRefusal,
             Optional<String> next)
             implements Paged {}
 }

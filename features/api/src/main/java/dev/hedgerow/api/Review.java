@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     They wait for an update or for the next review.
  * @param notAutomatic why the rule of {@code into} has not merged it
  * @param approvals absent if there are none and none are needed, and in lists
+ * @param refusals absent in lists
  * @param standing whether {@code from} is the standing branch of an agent's memory. The review then
  *     covers it up to {@code commit}, whatever its head is, and a reviewer who closes it reverts
  *     its rows.
@@ -56,7 +57,28 @@ public record Review(
         Optional<Long> newerFacts,
         Optional<String> notAutomatic,
         Optional<Approvals> approvals,
+        Optional<Refusals> refusals,
         boolean standing) {
+    /**
+     * Why the caller's rights or the state of the review rule out an action; absent if they do not.
+     * A request can still fail for its arguments.
+     *
+     * @param merge absent if an administrator's reason would allow it. Without an {@code effect},
+     *     it covers only the rights.
+     * @param decide applies to returning the review, resolving its conflicts and adding newer facts
+     */
+    @SchemaName("ReviewRefusals")
+    public record Refusals(
+            Optional<String> merge,
+            Optional<String> approve,
+            Optional<String> decide,
+            Optional<String> leaveOut,
+            Optional<String> close,
+            Optional<String> resubmit,
+            Optional<String> comment,
+            Optional<String> redact,
+            Optional<String> undo) {}
+
     /**
      * Who has approved what would be merged now, or what was merged.
      *

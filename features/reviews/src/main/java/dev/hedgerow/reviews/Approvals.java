@@ -56,7 +56,7 @@ record Approvals(Core core) {
         }
     }
 
-    private static void requireReviewer(
+    static void requireReviewer(
             Principal principal,
             Graph graph,
             StoredReview review,

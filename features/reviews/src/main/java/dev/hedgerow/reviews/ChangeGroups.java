@@ -11,6 +11,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.kernel.ValueMap;
 import dev.hedgerow.reviews.ReviewIndex.Row;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
@@ -84,7 +85,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                             samples,
                             values,
                             entry);
-}
+        }
 
         /** Whether its rows are the halves of moves, each deletion before its insertion. */
         boolean isMoved() {
@@ -243,7 +244,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     parts(
                             row,
                             captions::line,
-                            i % 2 == 0 ? Set.copyOf(rows.get(i + 1).nodes()) : Set.of());
+                            i % 2 == 0 ? ValueMap.setOf(rows.get(i + 1).nodes()) : Set.of());
             folded.add(row, i % 2 == 0 ? "old" : "new", ends, i < 2 * SAMPLES);
         }
         return new Group(

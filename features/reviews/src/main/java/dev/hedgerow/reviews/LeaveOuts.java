@@ -29,6 +29,7 @@ import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -95,7 +96,7 @@ final class LeaveOuts {
             Listed dependents,
             Listed counterparts,
             List<ReviewEvent.Line> lines,
-List<String> scopes,
+            List<String> scopes,
             List<EntityKey.NodeKey> erased) {
         Trimmed result(Optional<CommitTimestamp> commit, List<String> erasures) {
             return new Trimmed(
@@ -334,10 +335,11 @@ List<String> scopes,
         return ChangedRow.id(principal.account() + request);
     }
 
-    private static StoredReview requireChangeable(
-            Transaction tx, Principal principal, Graph graph, String id) {
+    static StoredReview requireChangeable(Reader tx, Principal principal, Graph graph, String id) {
         StoredReview review = ReviewStore.find(tx, graph.id(), id).orElseThrow().requireOpen();
-        Branch source = graph.findBranch(tx, review.from()).orElseThrow();
+        Branch source =
+                graph.findBranch(tx, review.from())
+                        .orElseThrow(() -> wrongState(review, "was deleted"));
         // a review can also bring main to the branch of an agent, or the rebuild of a source to
         // main
         boolean isShared =

@@ -503,6 +503,7 @@ final class ReviewChanges {
                             index.preview().into().toString(),
                             index.summary(),
                             groups,
+                            index.selectionRefusal(),
                             rest.hasNext() ? Optional.of(groups.getLast().id()) : Optional.empty());
                 });
     }

@@ -53,6 +53,9 @@ record ReviewIndex(
     /** With its keys, its caption and its places in lists and maps. */
     static final int ROW_BYTES = 600;
 
+    private static final String TOO_LARGE_TO_SELECT =
+            "The review has too many rows to select some: change its branch with Cypher";
+
     /**
      * @param effect of an update
      * @param isRecreated see {@link Change#isRecreated}
@@ -393,6 +396,10 @@ record ReviewIndex(
         }
     }
 
+    Optional<String> selectionRefusal() {
+        return rows.isEmpty() ? Optional.of(TOO_LARGE_TO_SELECT) : Optional.empty();
+    }
+
     /**
      * The rows of groups, in the order in which each group shows them, and then single rows.
      *
@@ -400,10 +407,8 @@ record ReviewIndex(
      */
     List<Row> select(Collection<String> ids) {
         List<Row> all =
-                rows.orElseThrow(() ->
-                        HedgerowException.of(
-                                Failure.LIMIT_EXCEEDED,
-                                "The review has too many rows to select some: change its branch with Cypher"));
+                rows.orElseThrow(
+                        () -> HedgerowException.of(Failure.LIMIT_EXCEEDED, TOO_LARGE_TO_SELECT));
         var missing = new HashSet<>(ids);
         var wanted = ValueMap.setOf(ids);
         var found = new ArrayList<Row>();

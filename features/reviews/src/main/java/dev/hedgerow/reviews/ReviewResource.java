@@ -363,7 +363,7 @@ public final class ReviewResource {
                     graph,
                     review,
                     effect,
-                    Optional.of(principal.actor()).filter(_ -> isWhole),
+                    Optional.of(principal).filter(_ -> isWhole),
                     effect.filter(each -> each.violations().isEmpty())
                             .map(_ -> newerFacts(principal, graph, review))
                             .filter(count -> count > 0),

@@ -1,6 +1,7 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review;
+import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.ValueTexts;
 import dev.hedgerow.core.route.ResponseFormats;
@@ -37,7 +38,7 @@ final class ReviewViews {
             Graph graph,
             StoredReview review,
             Optional<Review.Effect> effect,
-            Optional<String> reader,
+            Optional<Principal> reader,
             Optional<Long> newerFacts,
             Optional<Review.Approvals> approvals) {
         var timeline = Timeline.of(graph, review);
@@ -60,7 +61,7 @@ final class ReviewViews {
                 reader.flatMap(_ -> timeline.find(now, 1))
                         .flatMap(ReviewEvent::earlier)
                         .flatMap(id -> refusal(now, new Timeline(graph.id(), id))),
-                reader.flatMap(actor -> timeline.lastReview(now, actor))
+                reader.flatMap(caller -> timeline.lastReview(now, caller.actor()))
                         .filter(event -> event.isByReviewer() && review.state().isOpen())
                         .map(ReviewEvent::id),
                 newerFacts,
@@ -70,6 +71,8 @@ final class ReviewViews {
                 reader.isPresent() && review.state() == StoredReview.State.MERGED
                         ? ReviewNotes.merged(now, graph.id(), review.id())
                         : approvals,
+                reader.map(caller ->
+                        new RefusedActions(now, caller, graph, review).view(effect, approvals)),
                 review.isStanding());
     }
 

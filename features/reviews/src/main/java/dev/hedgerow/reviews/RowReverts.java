@@ -268,7 +268,9 @@ record RowReverts(
                                                                                 after)
                                                                                 .stream())
                                                                 .findFirst()))),
-                        outlines(core, graph, rows.stream(), before, after).stream().map(row -> new ReviewEvent.Line(row.text(), ReviewEvent.EVERYWHERE)))
+                        outlines(core, graph, rows.stream(), before, after).stream()
+                                .map(row ->
+                                        new ReviewEvent.Line(row.text(), ReviewEvent.EVERYWHERE)))
                 .limit(LINES_MAX)
                 .toList();
     }
@@ -305,7 +307,7 @@ record RowReverts(
                         .limit(SCOPES_MAX + 1)
                         .toList();
         return scopes.size() > SCOPES_MAX ? List.of() : scopes;
-}
+    }
 
     /** The first of some changes between two states. */
     static List<ChangeView.Outline> outlines(

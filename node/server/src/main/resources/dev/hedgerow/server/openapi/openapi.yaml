@@ -2762,6 +2762,7 @@ components:
         intoCommit: {type: string}
         summary: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The changes of the whole review by label"}
         groups: {type: array, items: {$ref: "#/components/schemas/ChangeGroup"}}
+        selectionRefusal: {type: string, description: "Why no row or group can be left out or commented on"}
         next: {type: string}
     ChangeLeader:
       description: "A request to change the leader."
@@ -4618,6 +4619,7 @@ components:
         newerFacts: {type: integer, description: "The number of facts that a standing branch has proposed since `commit`. They wait for an update or for the next review."}
         notAutomatic: {type: string, description: "Why the rule of `into` has not merged it"}
         approvals: {$ref: "#/components/schemas/Approvals", description: "Absent if there are none and none are needed, and in lists"}
+        refusals: {$ref: "#/components/schemas/ReviewRefusals", description: "Absent in lists"}
         standing: {type: boolean, description: "Whether `from` is the standing branch of an agent's memory. The review then covers it up to `commit`, whatever its head is, and a reviewer who closes it reverts its rows."}
     ReviewComment:
       description: "A comment on a review."
@@ -4717,6 +4719,19 @@ components:
         graph: {type: string}
         reviews: {type: array, items: {$ref: "#/components/schemas/Review"}}
         next: {type: string}
+    ReviewRefusals:
+      description: "Why the caller's rights or the state of the review rule out an action; absent if they do not. A request can still fail for its arguments."
+      type: object
+      properties:
+        merge: {type: string, description: "Absent if an administrator's reason would allow it. Without an `effect`, it covers only the rights."}
+        approve: {type: string}
+        decide: {type: string, description: "Applies to returning the review, resolving its conflicts and adding newer facts"}
+        leaveOut: {type: string}
+        close: {type: string}
+        resubmit: {type: string}
+        comment: {type: string}
+        redact: {type: string}
+        undo: {type: string}
     RevokedKey:
       description: "A revoked key."
       type: object

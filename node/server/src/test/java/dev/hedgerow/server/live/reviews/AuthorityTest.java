@@ -104,6 +104,57 @@ final class AuthorityTest {
     }
 
     @Test
+    void refusalsOfAReviewPredictWhichActionsFail() {
+        var team = Team.ofTokens(server);
+        String writer = team.token(Map.of("name", "will", "right", "write"));
+        for (String caller :
+                List.of(team.token(Map.of("name", "reed")), robin, wren, writer, admin)) {
+            for (String last : List.of("merge", "close")) {
+                String author = caller.equals(writer) ? writer : robin;
+                String from = branch(author, "agent/" + serial++, "main", "CREATE (:A), (:B)");
+                String path = "/reviews/" + review(author, from, "main").get("id").asString();
+                ok(post(author, path + "/comments", Map.of("message", "Ready")));
+                String group =
+                        server.get(graph + path + "/groups").json().at("/groups/0/id").asString();
+                for (String action :
+                        List.of(
+                                "comment",
+                                "redact",
+                                "approve",
+                                "leaveOut",
+                                "decide",
+                                "resubmit",
+                                last,
+                                "undo")) {
+                    JsonNode shown = ok(server.ask(caller, "GET", graph + path, null)).json();
+                    String seen = shown.at("/effect/fromCommit").asString("");
+                    Answer answer =
+                            switch (action) {
+                                case "comment" ->
+                                        post(caller, path + "/comments", Map.of("message", "Why?"));
+                                case "redact" ->
+                                        post(caller, path + "/redact", Map.of("comment", 2));
+                                case "leaveOut" ->
+                                        post(
+                                                caller,
+                                                path + "/leave-out",
+                                                Map.of("ids", List.of(group), "ifFrom", seen));
+                                case "decide" ->
+                                        post(caller, path + "/return", Map.of("message", "No"));
+                                case "resubmit" -> post(caller, "/reviews", Map.of("from", from));
+                                case "merge" ->
+                                        post(caller, path + "/merge", Map.of("ifFrom", seen));
+                                default -> post(caller, path + "/" + action, Map.of());
+                            };
+                    assertThat(shown.get("refusals").has(action))
+                            .as("%s: %s", action, answer.body())
+                            .isEqualTo(answer.status() >= 400);
+                }
+            }
+        }
+    }
+
+    @Test
     void reviewWithPendingCommitsOfAnotherOwnerNeedsTheReasonOfAnAdministrator() {
         String rita =
                 ok(server.post("/v1/tokens", Map.of("name", "rita", "right", "write")))

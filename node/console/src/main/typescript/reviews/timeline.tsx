@@ -1,0 +1,198 @@
+/** The events of a review, and the form that adds a comment. */
+import { useState } from "react";
+import type { Review, ReviewEvent } from "../base/api";
+import { useCaller } from "../base/data";
+import { plural } from "../base/format";
+import { Button, Link, Time } from "../base/parts";
+import { Problem, requestOnce } from "../base/request";
+import { useAction } from "./action";
+import { reviewPath } from "./data";
+import { Text, escaped } from "./text";
+
+/** The newest events, which are shown without a click. */
+const RECENT = 8;
+/** An event with more changes lists them after a click. */
+const QUOTED = 3;
+/** The events that record which version a reviewer has read. */
+const REVIEWING: ReviewEvent["kind"][] = ["comment", "changes-requested", "approved", "left-out"];
+
+export const verb = ({ kind, count, related }: ReviewEvent): string =>
+    ({
+        opened: related ? "opened it to undo" : "opened it",
+        "commits-added": "added commits",
+        retitled: "changed the title, which was",
+        comment: "commented",
+        "changes-requested": "sent it back",
+        resubmitted: "resubmitted it",
+        "left-out": `left out ${plural(count, "row")}`,
+        "conflict-resolved": `decided ${plural(count, "conflict")}`,
+        approved: "approved it",
+        rejected: "rejected it",
+        closed: "closed it",
+        merged: "merged it",
+        undone: "undid it with",
+    })[kind];
+
+export const ReviewLink = ({ graph, id }: { graph: string; id: string }) => (
+    <Link className="review-link" to={{ view: "review", graph, id }}>
+        #{id}
+    </Link>
+);
+
+export const EventText = ({ of: { text = "", redactedBy } }: { of: ReviewEvent }) =>
+    redactedBy ? <i className="muted">Redacted by {redactedBy}</i> : <Text of={escaped(text)} />;
+
+interface Context {
+    review: Review;
+    /** The commit of the branch that the page shows; absent if it shows no changes of an open review. */
+    commit?: string | undefined;
+    onSince?: ((event: number) => void) | undefined;
+}
+
+function Redact({ review, event }: { review: Review; event: ReviewEvent }) {
+    const action = useAction(["review"]);
+    const [isAsked, setAsked] = useState(false);
+    const path = `${reviewPath(review.graph, review.id)}/redact`;
+    const redact = () => action.run((onLost) => requestOnce(path, { comment: event.id }, onLost));
+    return (
+        <>
+            <button type="button" className="muted" onClick={() => setAsked(!isAsked)}>
+                {isAsked ? "Keep the text" : "Redact"}
+            </button>
+            {isAsked && (
+                <Button small className="removed" disabled={action.busy} onClick={() => void redact()}>
+                    Remove it permanently
+                </Button>
+            )}
+            {action.status}
+        </>
+    );
+}
+
+function Event({ event, review, commit, onSince }: Context & { event: ReviewEvent }) {
+    const { id, kind, actor, at, text, changes, related, redactedBy } = event;
+    const isOutdated = event.byReviewer && REVIEWING.includes(kind) && event.commit && event.commit !== commit;
+    const quoted = changes.map((line, index) => <blockquote key={index}>{line}</blockquote>);
+    return (
+        <li className={kind}>
+            <p className="muted">
+                <b>{actor}</b> {verb(event)} {related && <ReviewLink graph={review.graph} id={related} />} ·{" "}
+                <Time of={at} />
+            </p>
+            {changes.length <= QUOTED ? (
+                quoted
+            ) : (
+                <details>
+                    <summary>Show {plural(changes.length, "change")}</summary>
+                    {quoted}
+                </details>
+            )}
+            {(text || redactedBy) && (
+                <p className="event-text">
+                    <EventText of={event} />
+                </p>
+            )}
+            <div className="event-actions">
+                {onSince && isOutdated && (
+                    <button type="button" className="link" onClick={() => onSince(id)}>
+                        Changes since then
+                    </button>
+                )}
+                {text && !review.refusals?.redact && <Redact review={review} event={event} />}
+            </div>
+        </li>
+    );
+}
+
+/** The row or group that a comment refers to. */
+export interface Topic {
+    id: string;
+    what: string;
+}
+
+export function CommentForm({ review, commit, topic, onClose }: Context & { topic?: Topic; onClose?: () => void }) {
+    const { graph, id, from, into, refusals = {} } = review;
+    // Reading the changes again could replace what the reviewer is reading.
+    const action = useAction(["review"]);
+    const [message, setMessage] = useState("");
+    const isAuthor = useCaller().data?.name === review.author;
+    const send = (post: (onLost: () => void) => Promise<unknown>) =>
+        void action.run(async (onLost) => {
+            await post(onLost);
+            setMessage("");
+            onClose?.();
+        });
+    const resubmit = (onLost: () => void) => requestOnce(reviewPath(graph), { from, into, message }, onLost);
+    const comment = (onLost: () => void) => {
+        const post = (body: object) =>
+            requestOnce(`${reviewPath(graph, id)}/comments`, { ...body, ifFrom: commit }, onLost);
+        // A comparison with an earlier round has groups and removed rows that have no id in the whole review.
+        return post({ message, change: topic?.id }).catch((error) =>
+            topic && error instanceof Problem && error.code === "not_found"
+                ? post({ message: `${topic.what}: ${message}` })
+                : Promise.reject(error),
+        );
+    };
+    return (
+        <form
+            className="comment-form"
+            onSubmit={(event) => {
+                event.preventDefault();
+                send(comment);
+            }}
+        >
+            {topic && <h2>Comment on {topic.what}</h2>}
+            <textarea
+                aria-label="Your comment"
+                placeholder="Add a comment"
+                autoFocus={topic !== undefined}
+                rows={topic ? 4 : 2}
+                maxLength={2000}
+                disabled={!!refusals.comment}
+                value={message}
+                onChange={(event) => setMessage(event.target.value)}
+            />
+            {refusals.comment && <p className="muted">{refusals.comment}</p>}
+            <div className="row">
+                <Button type="submit" disabled={action.busy || !message.trim()}>
+                    Comment
+                </Button>
+                {!topic && isAuthor && review.state === "returned" && (
+                    <Button
+                        primary
+                        title={refusals.resubmit}
+                        disabled={action.busy || !!refusals.resubmit}
+                        onClick={() => send(resubmit)}
+                    >
+                        {message.trim() ? "Comment and resubmit" : "Resubmit"}
+                    </Button>
+                )}
+                {onClose && <Button onClick={onClose}>Cancel</Button>}
+            </div>
+            {action.status}
+        </form>
+    );
+}
+
+export function TimelineCard(context: Context) {
+    const events = context.review.timeline ?? [];
+    const [hidden, setHidden] = useState(Math.max(0, events.length - RECENT));
+    return (
+        <section className="card" id="conversation">
+            <h2>
+                Conversation <span className="space" />
+                {hidden > 0 && (
+                    <Button small onClick={() => setHidden(0)}>
+                        Show {plural(hidden, "earlier event")}
+                    </Button>
+                )}
+            </h2>
+            <ol className="review-events">
+                {events.slice(hidden).map((event) => (
+                    <Event key={event.id} event={event} {...context} />
+                ))}
+            </ol>
+            <CommentForm {...context} />
+        </section>
+    );
+}
