@@ -115,6 +115,17 @@ record Inbox(GraphId graph, String author) {
                 .toList();
     }
 
+    /**
+     * Asking for a merge answers its review, and the decisions about earlier ones of the branch.
+     */
+    void resubmitted(Transaction tx, StoredReview review) {
+        answer(
+                tx,
+                item ->
+                        item.branch().equals(review.from())
+                                && (item.review().equals(review.id()) || !item.isRequest()));
+    }
+
     /** A request for changes ends with its review. A comment can be advice for later, and stays. */
     void reviewEnded(Transaction tx, String review) {
         for (Item item : items(tx)) {

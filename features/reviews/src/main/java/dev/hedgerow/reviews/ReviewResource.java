@@ -168,13 +168,7 @@ public final class ReviewResource {
     }
 
     private String ask(Transaction tx, Principal principal, Graph graph, OpenRequest request) {
-        for (String branch : List.of(request.from(), request.into())) {
-            // the read conflicts with a deletion, which closes the reviews of the branch
-            if (graph.findBranch(tx, branch).isEmpty()) {
-                throw HedgerowException.of(
-                        Failure.BRANCH_NOT_FOUND, "The graph has no branch '%s'".formatted(branch));
-            }
-        }
+        requireBranches(tx, graph, request);
         Optional<String> agent =
                 GraphSettings.standingFor(tx, graph.id(), request.from())
                         .filter(_ -> request.into().equals(Branch.MAIN));
@@ -182,13 +176,12 @@ public final class ReviewResource {
         CommitTimestamp head =
                 agent.isPresent() ? graph.head(tx, request.from()) : graph.head(request.from());
         String untitled = StoredReview.defaultTitle(request.from(), agent);
+        Optional<String> given = request.title().filter(text -> !text.isBlank());
         String title =
-                request.title()
-                        .filter(text -> !text.isBlank())
-                        .orElse(
-                                request.message().isBlank()
-                                        ? untitled
-                                        : StoredReview.title(request.message(), request.from()));
+                given.orElse(
+                        request.message().isBlank()
+                                ? untitled
+                                : StoredReview.title(request.message(), request.from()));
         String description = StoredReview.description(request.message(), title);
         Optional<StoredReview> known =
                 ReviewStore.open(tx, graph.id(), request.from(), request.into());
@@ -208,21 +201,10 @@ public final class ReviewResource {
         if (known.isEmpty()) {
             ReviewStore.create(tx, events, graph, review, request.undoes());
         } else {
-            // The first text names a review that has none, unless it answers a reviewer.
-            boolean isFirstText =
-                    review.title().equals(untitled)
-                            && review.description().isEmpty()
-                            && Timeline.of(graph, review)
-                                    .events(tx)
-                                    .noneMatch(ReviewEvent::isByReviewer);
             StoredReview next =
-                    isFirstText
+                    hasNoText(tx, graph, review, untitled)
                             ? review.titled(title, description)
-                            : review.titled(
-                                    request.title()
-                                            .filter(text -> !text.isBlank())
-                                            .orElse(review.title()),
-                                    review.description());
+                            : review.titled(given.orElse(review.title()), review.description());
             ReviewStore.put(
                     tx,
                     events,
@@ -231,15 +213,28 @@ public final class ReviewResource {
                     resubmission(principal, known.get(), next, request.message()));
         }
         if (agent.isEmpty()) {
-            new Inbox(graph.id(), review.author())
-                    .answer(
-                            tx,
-                            item ->
-                                    item.branch().equals(request.from())
-                                            && (item.review().equals(id) || !item.isRequest()));
+            new Inbox(graph.id(), review.author()).resubmitted(tx, review);
         }
         audit.write(tx, principal, OPEN_REVIEW, graph, id, head);
         return id;
+    }
+
+    /** The first message names a review that has none, unless it answers a reviewer. */
+    private static boolean hasNoText(
+            Transaction tx, Graph graph, StoredReview review, String untitled) {
+        return review.title().equals(untitled)
+                && review.description().isEmpty()
+                && Timeline.of(graph, review).events(tx).noneMatch(ReviewEvent::isByReviewer);
+    }
+
+    /** The reads conflict with a deletion, which closes the reviews of the branch. */
+    private static void requireBranches(Transaction tx, Graph graph, OpenRequest request) {
+        for (String branch : List.of(request.from(), request.into())) {
+            if (graph.findBranch(tx, branch).isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.BRANCH_NOT_FOUND, "The graph has no branch '%s'".formatted(branch));
+            }
+        }
     }
 
     private ReviewEvent[] resubmission(

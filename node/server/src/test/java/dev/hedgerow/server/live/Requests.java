@@ -48,17 +48,8 @@ public final class Requests {
         bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
         String review = graph + "/reviews/{review}";
-        bodies.put(
-                review + "/leave-out", Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000"));
+        putReviews(bodies, review);
         bodies.put(graph + "/rules", Map.of("captions", Map.of("Town", "name")));
-        bodies.put(review + "/close", "");
-        bodies.put(review + "/undo", "");
-        bodies.put(review + "/update", "");
-        bodies.put(review + "/comments", Map.of("message", "why?"));
-        bodies.put(review + "/redact", Map.of("comment", 2));
-        bodies.put(review + "/approve", Map.of());
-        bodies.put(review + "/merge", Map.of());
-        bodies.put(review + "/return", Map.of("message", "again"));
         bodies.put(
                 "PUT /v1/graphs/{graph}/reviews/{review}/resolutions",
                 Map.of("resolutions", List.of()));
@@ -208,5 +199,18 @@ public final class Requests {
         bodies.put(all + "/{transaction}/commit", "");
         bodies.put(all + "/{transaction}/renew", "");
         return bodies;
+    }
+
+    private static void putReviews(Map<String, Object> bodies, String review) {
+        bodies.put(
+                review + "/leave-out", Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000"));
+        bodies.put(review + "/close", "");
+        bodies.put(review + "/undo", "");
+        bodies.put(review + "/update", "");
+        bodies.put(review + "/comments", Map.of("message", "why?"));
+        bodies.put(review + "/redact", Map.of("comment", 2));
+        bodies.put(review + "/approve", Map.of());
+        bodies.put(review + "/merge", Map.of());
+        bodies.put(review + "/return", Map.of("message", "again"));
     }
 }

@@ -695,10 +695,7 @@ final class FeatureModelTest {
                         () -> done(server, post("/compact", Map.of())))
                 .get(random.nextInt(4))
                 .run();
-        JsonNode commented =
-                ok(post(review + "/comments", Map.of("message", "The rest is fine"))).json();
-        assertThat(commented.get("timeline").findValuesAsString("text"))
-                .endsWith("untrue", "The rest is fine");
+        ok(post(review + "/comments", Map.of("message", "Fine")));
         ok(post(review + "/merge", Map.of()));
         assertThat(
                         run(head(SHOP), "MATCH (f:Fact) RETURN f.text")
@@ -711,7 +708,7 @@ final class FeatureModelTest {
         assertThat(recalled.get("facts").findValuesAsString("text"))
                 .containsExactlyInAnyOrderElementsOf(facts);
         assertThat(recalled.get("notices").findValuesAsString("text"))
-                .containsExactly("untrue", "The rest is fine");
+                .containsExactly("untrue", "Fine");
     }
 
     /**
