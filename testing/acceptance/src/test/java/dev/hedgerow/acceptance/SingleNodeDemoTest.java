@@ -60,7 +60,8 @@ final class SingleNodeDemoTest {
                         "→ nothing",
                         "merged without the card number",
                         "by robin: Grace is allergic to walnuts.",
-                        "Reason: Never store card numbers",
+                        "left out",
+                        "\"Never store card numbers",
                         "as PDF by e-mail. (replaces ");
     }
 

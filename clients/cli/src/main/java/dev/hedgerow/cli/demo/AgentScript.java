@@ -187,7 +187,7 @@ final class AgentScript {
                     tools.call("propose", Map.of("message", message)).path("review").asString("");
             require(!proposed.isEmpty());
             demoOutput.line("propose   " + message);
-            demoOutput.line("        → %s waits for a person".formatted(proposed));
+            demoOutput.line("        → review %s waits for a person".formatted(proposed));
         }
     }
 }
