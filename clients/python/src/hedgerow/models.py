@@ -52,11 +52,11 @@ class ValueCount:
 
 @dataclass(frozen=True, slots=True)
 class ColumnSummary:
-    """The values of one property in the rows of a group, after the change or before the deletion.
-    """
+    """The values of one property in a group, after the change or before the deletion."""
 
     #: The rows that it describes: empty for the group's own, the type of the relationships that
-    #: accompany its nodes, or ``old`` or ``new`` for the halves of moves
+    #: accompany its nodes, or ``old`` or ``new`` for the halves of moves. ``old`` also has the
+    #: values that updates overwrite, if some are rare.
     scope: str
     name: str
     #: False if ``name`` is ``node``, ``source``, ``target`` or ``labels`` of the row itself
@@ -69,7 +69,7 @@ class ColumnSummary:
     values: tuple[ValueCount, ...]
     #: The number of distinct values; absent if they were not counted
     distinct: int | None = None
-    #: The smallest number, if it has numbers
+    #: The smallest number, if it has only numbers
     min: str | None = None
     #: The largest number
     max: str | None = None

@@ -295,7 +295,7 @@ def _target(review: Review | int | str) -> dict[str, str]:
 def _seen(review: Review | int | str) -> dict[str, str]:
     """Only a review with its effect says which commit the caller has read."""
     effect = review.effect if isinstance(review, Review) else None
-    return {"ifFrom": effect.from_commit} if effect else {}
+    return {"ifFrom": effect.from_commit, "ifInto": effect.into_commit} if effect else {}
 
 
 def _id(review: Review | int | str) -> str:

@@ -532,9 +532,9 @@ export interface ColumnChoice {
     leftOut?: boolean;
 }
 
-/** The values of one property in the rows of a group, after the change or before the deletion. */
+/** The values of one property in a group, after the change or before the deletion. */
 export interface ColumnSummary {
-    /** The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves */
+    /** The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves. `old` also has the values that updates overwrite, if some are rare. */
     scope: string;
     name: string;
     /** False if `name` is `node`, `source`, `target` or `labels` of the row itself */
@@ -547,7 +547,7 @@ export interface ColumnSummary {
     distinct?: number;
     /** Most frequent first. Above 30 distinct values, only the most frequent and the rare ones. */
     values: ValueCount[];
-    /** The smallest number, if it has numbers */
+    /** The smallest number, if it has only numbers */
     min?: string;
     /** The largest number */
     max?: string;
@@ -2318,7 +2318,7 @@ export interface Reconcile {
 
 /** A request to remove the text of an event. */
 export interface RedactComment {
-    /** Its number in the timeline */
+    /** Its number in the timeline; 1 for the title and description */
     comment: number;
 }
 
@@ -2439,8 +2439,10 @@ export interface RetainGraph {
 export interface ReturnReview {
     /** What the author should change */
     message: string;
-    /** The commit that you have read. Default: that of your last review, or of the opening */
+    /** The `fromCommit` that you have read, for `lastReview` */
     ifFrom?: string;
+    /** The `intoCommit` that you have read */
+    ifInto?: string;
 }
 
 /** A request to revert a branch to an earlier state. */
@@ -2504,8 +2506,10 @@ export interface ReviewComment {
     message: string;
     /** The id of the row or group that it refers to */
     change?: string;
-    /** The commit that you have read. Default: that of your last review, or of the opening */
+    /** The `fromCommit` that you have read, for `lastReview` */
     ifFrom?: string;
+    /** The `intoCommit` that you have read */
+    ifInto?: string;
 }
 
 /** A conflict, and the decision that applies to its present values. */

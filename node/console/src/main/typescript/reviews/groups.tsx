@@ -318,7 +318,7 @@ export function Groups({
                 <Dialog label="Comment" className="form-dialog" onClose={() => setTopic(null)}>
                     <CommentForm
                         review={review}
-                        commit={merged ? undefined : seen.fromCommit}
+                        seen={merged ? undefined : seen}
                         topic={topic}
                         onClose={() => setTopic(null)}
                     />

@@ -313,7 +313,7 @@ export function MergeCard({
                             requestOnce(
                                 `${path}/${answer}`,
                                 answer === "return"
-                                    ? { message: text, ifFrom: effect.fromCommit }
+                                    ? { message: text, ifFrom: effect.fromCommit, ifInto: effect.intoCommit }
                                     : { reason: text, ifFrom: review.standing ? effect.fromCommit : undefined },
                                 onLost,
                             ).then(

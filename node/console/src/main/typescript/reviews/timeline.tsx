@@ -4,7 +4,7 @@ import type { Review, ReviewEvent } from "../base/api";
 import { useCaller } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Link, Time } from "../base/parts";
-import { Problem, requestOnce } from "../base/request";
+import { requestOnce } from "../base/request";
 import { useAction } from "./action";
 import { reviewPath } from "./data";
 import { Text, escaped } from "./text";
@@ -44,8 +44,8 @@ export const EventText = ({ of: { text = "", redactedBy } }: { of: ReviewEvent }
 
 interface Context {
     review: Review;
-    /** The commit of the branch that the page shows; absent if it shows no changes of an open review. */
-    commit?: string | undefined;
+    /** The commits that the page shows; absent if it shows no changes of an open review. */
+    seen?: { fromCommit: string; intoCommit: string } | undefined;
     onSince?: ((event: number) => void) | undefined;
 }
 
@@ -69,9 +69,10 @@ function Redact({ review, event }: { review: Review; event: ReviewEvent }) {
     );
 }
 
-function Event({ event, review, commit, onSince }: Context & { event: ReviewEvent }) {
+function Event({ event, review, seen, onSince }: Context & { event: ReviewEvent }) {
     const { id, kind, actor, at, text, changes, related, redactedBy } = event;
-    const isOutdated = event.byReviewer && REVIEWING.includes(kind) && event.commit && event.commit !== commit;
+    const isOutdated =
+        event.byReviewer && REVIEWING.includes(kind) && event.commit && event.commit !== seen?.fromCommit;
     const quoted = changes.map((line, index) => <blockquote key={index}>{line}</blockquote>);
     return (
         <li className={kind}>
@@ -98,7 +99,9 @@ function Event({ event, review, commit, onSince }: Context & { event: ReviewEven
                         Changes since then
                     </button>
                 )}
-                {text && !review.refusals?.redact && <Redact review={review} event={event} />}
+                {(text || (id === 1 && !redactedBy)) && !review.refusals?.redact && (
+                    <Redact review={review} event={event} />
+                )}
             </div>
         </li>
     );
@@ -110,7 +113,7 @@ export interface Topic {
     what: string;
 }
 
-export function CommentForm({ review, commit, topic, onClose }: Context & { topic?: Topic; onClose?: () => void }) {
+export function CommentForm({ review, seen, topic, onClose }: Context & { topic?: Topic; onClose?: () => void }) {
     const { graph, id, from, into, refusals = {} } = review;
     // Reading the changes again could replace what the reviewer is reading.
     const action = useAction(["review"]);
@@ -124,14 +127,8 @@ export function CommentForm({ review, commit, topic, onClose }: Context & { topi
         });
     const resubmit = (onLost: () => void) => requestOnce(reviewPath(graph), { from, into, message }, onLost);
     const comment = (onLost: () => void) => {
-        const post = (body: object) =>
-            requestOnce(`${reviewPath(graph, id)}/comments`, { ...body, ifFrom: commit }, onLost);
-        // A comparison with an earlier round has groups and removed rows that have no id in the whole review.
-        return post({ message, change: topic?.id }).catch((error) =>
-            topic && error instanceof Problem && error.code === "not_found"
-                ? post({ message: `${topic.what}: ${message}` })
-                : Promise.reject(error),
-        );
+        const body = { message, change: topic?.id, ifFrom: seen?.fromCommit, ifInto: seen?.intoCommit || undefined };
+        return requestOnce(`${reviewPath(graph, id)}/comments`, body, onLost);
     };
     return (
         <form

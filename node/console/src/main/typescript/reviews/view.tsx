@@ -209,7 +209,14 @@ function OpenReview({
         setType("");
         document.getElementById("since")?.scrollIntoView({ block: "nearest" });
     };
-    const startRound = () => since === undefined && setLastReview(review.lastReview);
+    const startRound = () => {
+        // A comment can come in the middle of reading, but a decision ends the round.
+        const decided = review.timeline?.find(({ id }) => id === review.lastReview)?.kind !== "comment";
+        if (since === undefined || decided) {
+            setLastReview(review.lastReview);
+            setSince(since && review.lastReview);
+        }
+    };
     const committed = seen.fromCommit !== effect.fromCommit || seen.intoCommit !== effect.intoCommit;
     // commits on the target that leave the effect as it is are offered, but do not block the merge
     const differs =
@@ -349,7 +356,7 @@ function OpenReview({
                     changes={changeCount}
                     onStale={() => void commit()}
                 />
-                <TimelineCard review={review} commit={seen.fromCommit} onSince={compare} />
+                <TimelineCard review={review} seen={state} onSince={compare} />
                 {!since && (
                     <DrawingCard
                         graph={graph}

@@ -424,7 +424,8 @@ public final class GraphClient {
 
     /** Gives a review back to its author, with a message that says what to change. */
     public Review returnReview(String id, String message) {
-        return returnReview(id, new Review.ReturnReview(message, Optional.empty()));
+        return returnReview(
+                id, new Review.ReturnReview(message, Optional.empty(), Optional.empty()));
     }
 
     /** The same, with the commit that the caller has read. */

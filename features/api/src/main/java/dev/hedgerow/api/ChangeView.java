@@ -116,11 +116,11 @@ public record ChangeView(
             Optional<Entry> entry) {}
 
     /**
-     * The values of one property in the rows of a group, after the change or before the deletion.
+     * The values of one property in a group, after the change or before the deletion.
      *
      * @param scope the rows that it describes: empty for the group's own, the type of the
      *     relationships that accompany its nodes, or {@code old} or {@code new} for the halves of
-     *     moves
+     *     moves. {@code old} also has the values that updates overwrite, if some are rare.
      * @param property false if {@code name} is {@code node}, {@code source}, {@code target} or
      *     {@code labels} of the row itself
      * @param rows the number of rows that have it
@@ -128,7 +128,7 @@ public record ChangeView(
      * @param distinct the number of distinct values; absent if they were not counted
      * @param values most frequent first. Above 30 distinct values, only the most frequent and the
      *     rare ones.
-     * @param min the smallest number, if it has numbers
+     * @param min the smallest number, if it has only numbers
      * @param max the largest number
      */
     @SchemaName("ColumnSummary")

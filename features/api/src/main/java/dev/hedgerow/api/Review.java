@@ -186,19 +186,20 @@ public record Review(
      *
      * @param message plain text
      * @param change the id of the row or group that it refers to
-     * @param ifFrom the commit that you have read. Default: that of your last review, or of the
-     *     opening
+     * @param ifFrom the {@code fromCommit} that you have read, for {@code lastReview}
+     * @param ifInto the {@code intoCommit} that you have read
      */
     @SchemaName("ReviewComment")
     public record Comment(
             @Constraint(max = 2000) String message,
             Optional<String> change,
-            Optional<String> ifFrom) {}
+            Optional<String> ifFrom,
+            Optional<String> ifInto) {}
 
     /**
      * A request to remove the text of an event.
      *
-     * @param comment its number in the timeline
+     * @param comment its number in the timeline; 1 for the title and description
      */
     public record RedactComment(int comment) {}
 
@@ -327,10 +328,13 @@ public record Review(
      * A message for the author.
      *
      * @param message what the author should change
-     * @param ifFrom the commit that you have read. Default: that of your last review, or of the
-     *     opening
+     * @param ifFrom the {@code fromCommit} that you have read, for {@code lastReview}
+     * @param ifInto the {@code intoCommit} that you have read
      */
-    public record ReturnReview(@Constraint(max = 2000) String message, Optional<String> ifFrom) {}
+    public record ReturnReview(
+            @Constraint(max = 2000) String message,
+            Optional<String> ifFrom,
+            Optional<String> ifInto) {}
 
     /**
      * A request to leave rows out of a review.

@@ -150,12 +150,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                     "What others have added lately was not changed, because it could not be merged into your memory. Propose: a person decides conflicts.");
         }
         try {
-            // An open review must not go on offering what the agent has just replaced or forgotten.
-            if (isReviewed && (result.withdraws() || !wasProposed)) {
-                proposal = Optional.of(propose(memory, Optional.empty(), scope));
-            } else if (isReviewed) {
-                standing.offerToRule(memory.principal(), memory.graph(), memory.name());
-            }
+            proposal = isReviewed ? afterWrite(memory, scope, result, wasProposed) : proposal;
         } catch (HedgerowException e) {
             warnings.add("The change is stored, but its review was not updated: " + e.getMessage());
         }
@@ -170,6 +165,22 @@ record MemoryResource(Core core, StandingBranches standing) {
                 proposal,
                 notices,
                 warnings);
+    }
+
+    private Optional<Memory.Proposal> afterWrite(
+            MemoryBranch memory,
+            Optional<String> scope,
+            MemoryWrite.Result result,
+            boolean wasProposed) {
+        // An open review must not go on offering what the agent has just replaced or forgotten.
+        if (result.withdraws() || !wasProposed) {
+            return Optional.of(propose(memory, Optional.empty(), scope));
+        }
+        if (result.known().containsAll(result.ids())) {
+            standing.proposeLater(memory.principal(), memory.graph(), memory.name());
+        }
+        standing.offerToRule(memory.principal(), memory.graph(), memory.name());
+        return Optional.empty();
     }
 
     private Memory.Proposal propose(

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
@@ -13,6 +14,7 @@ import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -22,6 +24,7 @@ import dev.hedgerow.reviews.ReviewEvent.Version;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What people say about a review: comments, requests for changes, redactions, unanswered feedback.
@@ -33,6 +36,8 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
 
     /** Of the group that a comment refers to. */
     private static final int LINES_MAX = 3;
+
+    private static final int TITLE_MAX = 400;
 
     List<Route> routes() {
         return List.of(
@@ -72,11 +77,19 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
         // The change that a repeated request names can be gone.
         if (core.once().of(graph.id()).previousResult(principal, call.key(), act).isEmpty()) {
             ReviewEvent plain =
-                    event(principal, graph, review, Kind.COMMENT, body.message(), body.ifFrom());
+                    event(
+                            principal,
+                            graph,
+                            review,
+                            Kind.COMMENT,
+                            body.message(),
+                            body.ifFrom(),
+                            body.ifInto());
             ReviewEvent event =
                     body.change()
                             .map(id -> about(principal, graph, review, plain, id))
-                            .orElseGet(() -> aboutAll(principal, graph, review, plain));
+                            .orElseGet(
+                                    () -> aboutAll(principal, graph, review, plain, body.ifFrom()));
             var _ =
                     core.once()
                             .of(graph.id())
@@ -121,7 +134,9 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                                 review,
                                 Kind.CHANGES_REQUESTED,
                                 body.message(),
-                                body.ifFrom()));
+                                body.ifFrom(),
+                                body.ifInto()),
+                        body.ifFrom());
         return reviews.change(
                 call,
                 request.graph(),
@@ -141,7 +156,8 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
             StoredReview review,
             Kind kind,
             String message,
-            Optional<String> seen) {
+            Optional<String> from,
+            Optional<String> into) {
         if (message.isBlank()) {
             throw Call.invalid("The message must not be empty");
         }
@@ -150,102 +166,176 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                 reviews.event(kind, principal)
                         .withText(message)
                         .byReviewer(MergeRules.mayDecide(principal, graph, review));
-        return review.state().isOpen()
-                ? event.withSeen(seen(principal, graph, review, seen.map(Parameters::commit)))
-                : event;
+        if (!review.state().isOpen()) {
+            return event;
+        }
+        Optional<CommitTimestamp> source = from.map(text -> commit(graph, review.from(), text));
+        return seen(
+                        principal,
+                        graph,
+                        review,
+                        source,
+                        into.map(text -> commit(graph, review.into(), text)))
+                .map(event::withSeen)
+                .orElse(event);
+    }
+
+    private static CommitTimestamp commit(Graph graph, String branch, String text) {
+        CommitTimestamp commit = Parameters.commit(text);
+        if (!graph.hasInLog(branch, commit)) {
+            throw Call.invalid(
+                    "The commit that you have read must be one of %s, got %s"
+                            .formatted(branch, commit));
+        }
+        return commit;
     }
 
     /**
-     * Without a commit, the caller has read only what is proven. Taking the head would hide from
-     * their next round whatever was committed while they were writing.
+     * The version that the caller has read. As for a merge, they need not name a commit while the
+     * review is as it was opened. Any guess beyond that would hide changes from their next round.
      */
-    private Version seen(
+    private Optional<Version> seen(
             Principal principal,
             Graph graph,
             StoredReview review,
-            Optional<CommitTimestamp> commit) {
-        try (var now = core.store().snapshot()) {
-            var timeline = Timeline.of(graph, review);
-            Version opened = timeline.find(now, 1).flatMap(ReviewEvent::seen).orElseThrow();
-            if (commit.isEmpty()) {
-                return timeline.lastReview(now, principal.actor())
-                        .flatMap(ReviewEvent::seen)
-                        .orElse(opened);
-            }
-            if (!graph.hasInLog(review.from(), commit.get())) {
-                throw Call.invalid(
-                        "'ifFrom' must be a commit of %s, got %s"
-                                .formatted(review.from(), commit.get()));
-            }
-            return new Version(commit.get(), graph.head(review.into()));
-        }
+            Optional<CommitTimestamp> from,
+            Optional<CommitTimestamp> into) {
+        MergeRequest merge = review.merge(reviews.decisions(graph, review));
+        Optional<CommitTimestamp> source =
+                from.or(() ->
+                        Optional.of(review.commit())
+                                .filter(opened ->
+                                        !review.revised()
+                                                && opened.equals(graph.sourceCommit(merge))));
+        return source.flatMap(commit ->
+                into.or(() ->
+                                Optional.of(review.intoCommit())
+                                        .filter(graph.head(review.into())::equals))
+                        .or(() ->
+                                reviews.effects()
+                                        .of(principal, graph, review.id(), merge)
+                                        .filter(effect ->
+                                                effect.from().equals(commit)
+                                                        && reviews.effects()
+                                                                .isAsOpened(
+                                                                        principal, graph, review,
+                                                                        merge, effect))
+                                        .map(Effect::into))
+                        .map(target -> new Version(commit, target)));
     }
 
+    /** The change can also be one that only the comparison with the caller's last round has. */
     private ReviewEvent about(
             Principal principal,
             Graph graph,
             StoredReview review,
             ReviewEvent event,
             String change) {
-        return changes.with(
-                principal,
-                graph,
-                review.id(),
-                Optional.empty(),
-                Optional.empty(),
-                (opened, _) -> {
-                    List<EntityKey> keys =
-                            opened.index().select(List.of(change)).stream()
-                                    .map(ReviewIndex.Row::key)
-                                    .toList();
-                    List<ReviewEvent.Line> lines =
-                            RowReverts.describe(
-                                    core,
-                                    reviews.interpreter(),
-                                    graph,
-                                    keys.stream(),
-                                    opened.target(),
-                                    opened.source());
-                    return event.about(change)
-                            .withChanges(keys.size(), lines.stream().limit(LINES_MAX).toList())
-                            .withScopes(
-                                    RowReverts.scopes(
-                                            reviews.interpreter(),
-                                            review,
-                                            keys,
-                                            opened.target(),
-                                            opened.source()));
-                });
+        Function<Optional<String>, ReviewEvent> quoted =
+                since ->
+                        changes.with(
+                                principal,
+                                graph,
+                                review.id(),
+                                Optional.empty(),
+                                since,
+                                (opened, _) -> quoting(graph, review, opened, event, change));
+        try {
+            return quoted.apply(Optional.empty());
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.NOT_FOUND || !review.state().isOpen()) {
+                throw e;
+            }
+            CommitTimestamp head = graph.sourceCommit(review.merge(Map.of()));
+            ReviewEvent round =
+                    reviews.read(now ->
+                                    Timeline.of(graph, review)
+                                            .last(
+                                                    now,
+                                                    each ->
+                                                            each.actor().equals(principal.actor())
+                                                                    && each.seen()
+                                                                            .filter(seen ->
+                                                                                    !seen.from()
+                                                                                            .equals(
+                                                                                                    head))
+                                                                            .isPresent()))
+                            .orElseThrow(() -> e);
+            return quoted.apply(Optional.of(Integer.toString(round.id())));
+        }
     }
 
+    private ReviewEvent quoting(
+            Graph graph,
+            StoredReview review,
+            ReviewChanges.Opened opened,
+            ReviewEvent event,
+            String change) {
+        List<EntityKey> keys =
+                opened.index().select(List.of(change)).stream().map(ReviewIndex.Row::key).toList();
+        // Samples of a large group would point at the wrong rows.
+        List<ReviewEvent.Line> lines =
+                opened.index().groups().stream()
+                        .filter(group -> group.isMany() && group.id().equals(change))
+                        .findFirst()
+                        .flatMap(ChangeGroups.Group::title)
+                        .map(title ->
+                                List.of(
+                                        new ReviewEvent.Line(
+                                                Excerpts.cut(title, TITLE_MAX),
+                                                ReviewEvent.EVERYWHERE)))
+                        .orElseGet(() ->
+                                RowReverts.describe(
+                                        core,
+                                        reviews.interpreter(),
+                                        graph,
+                                        keys.stream(),
+                                        opened.target(),
+                                        opened.source()));
+        return event.about(change)
+                .withChanges(keys.size(), lines.stream().limit(LINES_MAX).toList())
+                .withScopes(
+                        RowReverts.scopes(
+                                reviews.interpreter(),
+                                review,
+                                keys,
+                                opened.target(),
+                                opened.source()));
+    }
+
+    /** Gives a reviewer's text the scopes of all facts that they have read. */
     private ReviewEvent aboutAll(
-            Principal principal, Graph graph, StoredReview review, ReviewEvent event) {
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            ReviewEvent event,
+            Optional<String> seen) {
         if (!review.isStanding() || !event.isByReviewer()) {
             return event;
         }
-        if (!review.state().isOpen()) {
+        if (review.end().flatMap(StoredReview.End::commit).isPresent()) {
             return event.withScopes(
-                    review.end().flatMap(StoredReview.End::commit).isEmpty()
-                            ? reviews.read(now ->
-                                    Timeline.of(graph, review).last(now).orElseThrow().scopes())
-                            : changes.with(
-                                    principal,
-                                    graph,
-                                    review.id(),
-                                    Optional.empty(),
-                                    Optional.empty(),
-                                    (opened, _) ->
-                                            RowReverts.scopes(
-                                                    reviews.interpreter(),
-                                                    review,
-                                                    opened.index().rows().orElse(List.of()).stream()
-                                                            .map(ReviewIndex.Row::key)
-                                                            .toList(),
-                                                    opened.target(),
-                                                    opened.source())));
+                    changes.with(
+                            principal,
+                            graph,
+                            review.id(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            (opened, _) ->
+                                    RowReverts.scopes(
+                                            reviews.interpreter(),
+                                            review,
+                                            opened.index().rows().orElse(List.of()).stream()
+                                                    .map(ReviewIndex.Row::key)
+                                                    .toList(),
+                                            opened.target(),
+                                            opened.source())));
         }
+        CommitTimestamp commit = seen.map(Parameters::commit).orElse(review.commit());
+        MergeRequest merge =
+                review.merge(Map.of()).part(Optional.of(MergeRequest.Part.upTo(commit)));
         try (GraphView target = graph.view(new ViewAddress.Head(review.into()));
-                GraphView source = graph.view(new ViewAddress.AtCommit(review.commit()))) {
+                GraphView source = graph.view(new ViewAddress.AtCommit(commit))) {
             return event.withScopes(
                     core.preview(
                             principal,
@@ -254,9 +344,15 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                                     RowReverts.scopes(
                                             reviews.interpreter(),
                                             review,
-                                            graph.changedBySource(review.merge(Map.of())),
+                                            graph.changedBySource(merge),
                                             target,
                                             source)));
+        } catch (HedgerowException e) {
+            if (!List.of(Failure.HISTORY_GONE, Failure.COMMIT_NOT_FOUND, Failure.BRANCH_NOT_FOUND)
+                    .contains(e.failure())) {
+                throw e;
+            }
+            return event;
         }
     }
 
@@ -277,7 +373,8 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                                     var timeline = new Timeline(graph.id(), id);
                                     ReviewEvent event =
                                             timeline.find(tx, comment)
-                                                    .filter(each -> each.text().isPresent())
+                                                    .filter(each ->
+                                                            each.text().isPresent() || comment == 1)
                                                     .orElseThrow(() ->
                                                             HedgerowException.of(
                                                                     Failure.NOT_FOUND,
@@ -285,12 +382,18 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                                                                             .formatted(
                                                                                     id, comment)));
                                     timeline.put(tx, event.redactedBy(principal.actor()));
-                                    // Open pages watch the row of the review.
+                                    StoredReview review =
+                                            ReviewStore.find(tx, graph.id(), id).orElseThrow();
+                                    // It is written in any case, because open pages watch its row.
                                     ReviewStore.put(
                                             tx,
                                             events,
                                             graph,
-                                            ReviewStore.find(tx, graph.id(), id).orElseThrow());
+                                            comment == 1
+                                                    ? review.titled(
+                                                            StoredReview.title("", review.from()),
+                                                            "")
+                                                    : review);
                                     new ReviewAudit(core)
                                             .write(tx, principal, REDACT, graph, id, comment);
                                     return id;

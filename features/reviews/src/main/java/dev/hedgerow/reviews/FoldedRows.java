@@ -56,6 +56,7 @@ final class FoldedRows {
 
     private static final int SHORT = 40;
     private static final int LINE = 100;
+    private static final String OLD = "old";
 
     private final Map<String, Column> columns = new TreeMap<>();
     private final Map<String, Long> rows = new HashMap<>();
@@ -64,6 +65,9 @@ final class FoldedRows {
     private long unnamed;
 
     private int counted;
+
+    /** The values that updates overwrite. Only their rare ones are reported. */
+    private @Nullable FoldedRows overwritten;
 
     /** Empty if the review has no index, so that rows have neither captions nor usable ids. */
     private final Optional<Captions> captions;
@@ -113,6 +117,7 @@ final class FoldedRows {
         private final boolean isProperty;
         private long rows;
         private long hidden;
+        private boolean hasOnlyNumbers = true;
         private @Nullable Number min;
         private @Nullable Number max;
         private final Set<String> verbs = new TreeSet<>();
@@ -158,6 +163,10 @@ final class FoldedRows {
      */
     void add(ChangedRow row, String owner, Map<String, String> parts, boolean isSample) {
         rows.merge(owner, 1L, Long::sum);
+        if (row.change().kind() == Kind.UPDATED && owner.isEmpty()) {
+            overwritten = overwritten == null ? new FoldedRows(captions) : overwritten;
+            overwritten.addOld(row);
+        }
 
         parts.forEach((part, text) ->
                 column(part, owner, false, isSample)
@@ -182,8 +191,12 @@ final class FoldedRows {
                                         : value != null && ValueTexts.isIdentifier(value)
                                                 ? IDENTIFIERS_MAX
                                                 : DISTINCT_MAX;
-                        if (value instanceof Number number) {
+                        if (value instanceof Number number && column.hasOnlyNumbers) {
                             column.extendRange(number);
+                        } else if (value != null) {
+                            column.hasOnlyNumbers = false;
+                            column.min = null;
+                            column.max = null;
                         }
                         add(
                                 column,
@@ -195,6 +208,38 @@ final class FoldedRows {
                                                 ? ChangeViews.side(null, value)
                                                 : ChangeViews.outcome(row, name));
                     });
+        }
+    }
+
+    private void addOld(ChangedRow row) {
+        rows.merge(OLD, 1L, Long::sum);
+        for (String name : row.shown()) {
+            Object value = row.before().orElseThrow().properties().get(name);
+            if (value != null
+                    && !value.equals(row.after(name))
+                    && ValueTexts.vector(value).isEmpty()) {
+                column(escaped(name), OLD, true, false)
+                        .ifPresent(column ->
+                                add(
+                                        column,
+                                        row,
+                                        DISTINCT_MAX,
+                                        value,
+                                        () -> ChangeViews.side(null, value)));
+            }
+        }
+    }
+
+    private void reportRare(List<ChangeView.Column> views, List<String> lines) {
+        for (Column column : columns.values()) {
+            List<Value> values = column.byFrequency();
+            List<Value> rare = rare(column, values);
+            if (!rare.isEmpty()) {
+                views.add(view(column, values, rare));
+                rare.reversed()
+                        .forEach(value ->
+                                lines.add(rareLine("the old " + column.name, column, value)));
+            }
         }
     }
 
@@ -373,6 +418,9 @@ final class FoldedRows {
                 addListing(listings, title, values);
             }
         });
+        if (overwritten != null) {
+            overwritten.reportRare(views, lines);
+        }
         lines.addAll(listings);
         notShown(hidden).ifPresent(lines::add);
         return new Summary(views, unnamed, lines);

@@ -90,10 +90,25 @@ record Inbox(GraphId graph, String author) {
                                     .orElse(all.getFirst())));
         }
         boolean isRequest = review.state().isOpen() && event.kind() != ReviewEvent.Kind.LEFT_OUT;
-        put(
-                tx,
-                new Item(review.id(), event.id(), review.from(), isRequest, event.scopes()),
-                event.scopes());
+        List<String> scopes = scopes(tx, review, event);
+        put(tx, new Item(review.id(), event.id(), review.from(), isRequest, scopes), scopes);
+    }
+
+    /**
+     * Feedback on a review without facts concerns those that it had. If they are unknown after its
+     * end, nobody gets it.
+     */
+    private List<String> scopes(Reader reader, StoredReview review, ReviewEvent event) {
+        if (!review.isStanding()) {
+            return List.of(ReviewEvent.EVERYWHERE);
+        }
+        return new Timeline(graph, review.id())
+                .last(reader, each -> !each.scopes().isEmpty())
+                .map(ReviewEvent::scopes)
+                .orElse(
+                        review.state().isOpen() || event.count() > 0
+                                ? List.of(ReviewEvent.EVERYWHERE)
+                                : List.of());
     }
 
     /** The items for one response: requests before reports, and then the oldest first. */

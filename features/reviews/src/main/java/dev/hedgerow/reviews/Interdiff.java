@@ -13,14 +13,20 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ReviewChanges.Opened;
 import dev.hedgerow.reviews.ReviewIndex.Row;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,11 +79,9 @@ final class Interdiff {
                 continue;
             }
             ChangedRow before = seen.read(old.target(), old.source());
-            Optional<Change> difference = between(before.change(), change.change());
-            // With the same result, the merge can still overwrite something else than it did.
-            (difference.isEmpty() && !before.before().equals(change.before())
-                            ? Optional.of(change.change())
-                            : difference)
+            (before.before().equals(change.before())
+                            ? between(before.change(), change.change())
+                            : Optional.of(whole(before.change(), change.change())))
                     .ifPresent(each ->
                             visitor.visit(row.position(), each, row.bytes() + seen.bytes()));
         }
@@ -91,6 +95,78 @@ final class Interdiff {
                             visitor.visit(
                                     dropped.position(), each, dropped.bytes() + each.heapBytes()));
         }
+    }
+
+    /**
+     * For a row that has changed in the target: all that the merge does to it now, because an
+     * unchanged result can overwrite a newer value. Values that only the old merge changed appear
+     * as reversed.
+     */
+    private static Change whole(Change old, Change now) {
+        if (old.kind() != Change.Kind.UPDATED || now.kind() != Change.Kind.UPDATED) {
+            return now;
+        }
+        List<Map<Integer, Object>> rows =
+                Stream.of(old.oldValues(), old.newValues(), now.oldValues(), now.newValues())
+                        .map(Optional::orElseThrow)
+                        .toList();
+        Map<Integer, Object> values;
+        if (ChangedRow.of(now).isOpen()) {
+            OpenRow row = OpenRow.of(rows.get(2));
+            Map<String, Object> properties =
+                    withDropped(
+                            rows.stream()
+                                    .<Map<String, Object>>map(each -> OpenRow.of(each).properties())
+                                    .toList());
+            values =
+                    new OpenRow(
+                                    row.id(),
+                                    row.labels(),
+                                    row.identity(),
+                                    OpenValues.ByName.of(properties))
+                            .values(now instanceof Change.OfNode);
+        } else {
+            values = withDropped(rows);
+        }
+        return switch (now) {
+            case Change.OfNode node ->
+                    new Change.OfNode(
+                            node.kind(),
+                            node.key(),
+                            node.before()
+                                    .map(row ->
+                                            new Node(row.type(), row.key(), values, row.version())),
+                            node.after(),
+                            node.isJoined());
+            case Change.OfEdge edge ->
+                    new Change.OfEdge(
+                            edge.kind(),
+                            edge.key(),
+                            edge.before()
+                                    .map(row ->
+                                            new Edge(
+                                                    row.type(),
+                                                    row.from(),
+                                                    row.to(),
+                                                    row.key(),
+                                                    values,
+                                                    row.version())),
+                            edge.after());
+        };
+    }
+
+    /**
+     * @param states before and after the old merge, then before and after the present one
+     */
+    private static <K> Map<K, Object> withDropped(List<Map<K, Object>> states) {
+        var before = new HashMap<>(states.get(2));
+        states.stream()
+                .flatMap(state -> state.keySet().stream())
+                .filter(name ->
+                        !Objects.equals(states.get(0).get(name), states.get(1).get(name))
+                                && Objects.equals(states.get(2).get(name), states.get(3).get(name)))
+                .forEach(name -> before.compute(name, (_, _) -> states.get(1).get(name)));
+        return before;
     }
 
     private static List<Row> rows(Opened version) {

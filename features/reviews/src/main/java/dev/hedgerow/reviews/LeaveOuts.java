@@ -274,19 +274,26 @@ final class LeaveOuts {
                 review.isStanding()
                         ? Parameters.commit(request.ifFrom())
                         : StoredReview.THIS_COMMIT;
-        ReviewStore.put(
-                tx,
-                events,
-                graph,
-                review,
+        ReviewEvent event =
                 reviews.event(ReviewEvent.Kind.LEFT_OUT, principal)
                         .byReviewer(true)
                         .withText(request.reason().orElse(""))
                         .withChanges(plan.rows(), plan.lines())
                         .withScopes(plan.scopes())
-                        .withSeen(new ReviewEvent.Version(seen, graph.head(review.into())))
+                        .withCommit(seen)
                         .withSkipped(review.isStanding() ? plan.keys() : Set.of())
-                        .ofRequest(digest(principal, request)));
+                        .ofRequest(digest(principal, request));
+        boolean knowsTarget =
+                request.ifDecisions().isPresent()
+                        || graph.head(review.into()).equals(review.intoCommit());
+        ReviewStore.put(
+                tx,
+                events,
+                graph,
+                review,
+                knowsTarget
+                        ? event.withSeen(new ReviewEvent.Version(seen, review.intoCommit()))
+                        : event);
         new ReviewAudit(core)
                 .leftOut(
                         tx, principal, graph, id, plan.rows(), Parameters.commit(request.ifFrom()));

@@ -26,10 +26,7 @@ record RefusedActions(Reader now, Principal principal, Graph graph, StoredReview
                                 MergeRules.mayDecide(principal, graph, review),
                                 "merge into " + review.into()));
         boolean writesSource = has(Privilege.WRITE, review.from());
-        boolean mayWithdraw =
-                ended.isEmpty()
-                        && writesSource
-                        && (!review.isStanding() || review.author().equals(principal.actor()));
+        boolean mayWithdraw = ended.isEmpty() && writesSource && !review.isStanding();
         boolean isReserved =
                 Authorizer.reservedFor(now, principal, graph.entry(), review.from()).isPresent();
         return new Review.Refusals(

@@ -1,10 +1,8 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
-import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.event.Events;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.row.RowViews;
@@ -13,6 +11,8 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.StoredReview.End;
 import dev.hedgerow.reviews.StoredReview.State;
 import dev.hedgerow.schema.EdgeType;
@@ -32,8 +32,7 @@ import java.util.stream.Stream;
  */
 record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
     /**
-     * Rejects a review. Returns false, and does nothing, for an ordinary review and for an agent
-     * that may not merge and withdraws its own.
+     * Rejects a review. Returns false, and does nothing, for an ordinary review.
      *
      * @param seen the commit of the review that the caller has read
      */
@@ -45,17 +44,15 @@ record Rejections(Core core, Events events, ChangeInterpreter interpreter) {
             End end,
             String reason) {
         Principal principal = call.principal();
-        if (!review.isStanding()
-                || (!Authorizer.allows(
-                                principal,
-                                Privilege.APPROVE,
-                                graph.entry(),
-                                graph.branch(review.into()))
-                        && core.store()
-                                .transact(tx ->
-                                        GraphSettings.standingFor(tx, graph.id(), review.from()))
-                                .equals(Optional.of(principal.actor())))) {
+        if (!review.isStanding()) {
             return false;
+        }
+        if (review.author().equals(principal.actor())
+                && !MergeRules.mayDecide(principal, graph, review)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "%s may not close review %s, because its facts would wait for nobody: forget them instead"
+                            .formatted(principal.actor(), review.id()));
         }
         var _ =
                 core.authorizer()

@@ -285,6 +285,10 @@ final class ReviewChanges {
                                         new Namesakes(
                                                 core.queries(), principal, graph, now.target()),
                                         reviews.interpreter(),
+                                        version.lastRefusal()
+                                                .map(_ ->
+                                                        Timeline.refused(core.store(), graph.id()))
+                                                .orElse(List.of()),
                                         CACHE_BYTES);
         return new Opened(
                 turns.take(version, () -> cached(principal, graph, version, build)),

@@ -162,10 +162,9 @@ record ReviewEvent(int id, NamedFields fields) {
         return with("change", change);
     }
 
-    /** The {@linkplain #scope scopes} that it concerns. */
+    /** The {@linkplain #scope scopes} that it concerns; empty if it has no facts. */
     List<String> scopes() {
-        List<String> stored = fields.strings("scopes");
-        return stored.isEmpty() ? List.of(EVERYWHERE) : stored;
+        return fields.strings("scopes");
     }
 
     ReviewEvent withScopes(List<String> scopes) {

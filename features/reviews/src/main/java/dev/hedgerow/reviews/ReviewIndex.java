@@ -181,6 +181,7 @@ record ReviewIndex(
             Map<String, String> naming,
             Captions.Census census,
             ChangeInterpreter interpreter,
+            List<String> refused,
             long bytesMax) {
         var collector = new Collector(before, after, new Captions(naming), bytesMax);
         try {
@@ -191,7 +192,7 @@ record ReviewIndex(
                                     collector,
                                     census,
                                     interpreter.appliesTo(preview.schema())
-                                            ? collector.interpret(interpreter, Set.of(), List.of())
+                                            ? collector.interpret(interpreter, Set.of(), refused)
                                             : ChangeInterpreter.Interpretation.NONE)
                             .orElseThrow(Full::new);
             return new ReviewIndex(

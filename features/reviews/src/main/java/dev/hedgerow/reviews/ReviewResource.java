@@ -213,7 +213,7 @@ public final class ReviewResource {
                     resubmission(principal, known.get(), next, request.message()));
         }
         if (agent.isEmpty()) {
-            new Inbox(graph.id(), review.author()).resubmitted(tx, review);
+            new Inbox(graph.id(), principal.actor()).resubmitted(tx, review);
         }
         audit.write(tx, principal, OPEN_REVIEW, graph, id, head);
         return id;
@@ -456,12 +456,16 @@ public final class ReviewResource {
             withdrawEmptySuccessor(call.principal(), graph, review);
             return withoutEffect(call.principal(), graph, review.id());
         }
+        boolean mayDecide = MergeRules.mayDecide(call.principal(), graph, review);
+        boolean isOwn =
+                review.author().equals(end.actor())
+                        && graph.findBranch(review.from())
+                                .filter(from -> mayDecide && !from.actor().equals(end.actor()))
+                                .isEmpty();
         ReviewEvent event =
-                event(
-                                review.author().equals(end.actor()) ? Kind.CLOSED : Kind.REJECTED,
-                                call.principal())
+                event(isOwn ? Kind.CLOSED : Kind.REJECTED, call.principal())
                         .withText(reason)
-                        .byReviewer(MergeRules.mayDecide(call.principal(), graph, review));
+                        .byReviewer(mayDecide);
         return change(
                 call,
                 request.graph(),

@@ -148,7 +148,8 @@ final class ReviewStore {
         announce(tx, events, graph, review);
         write(tx, graph, review);
         if (!review.state().isOpen()) {
-            new Inbox(graph, review.author()).reviewEnded(tx, review.id());
+            review.authors()
+                    .forEach(author -> new Inbox(graph, author).reviewEnded(tx, review.id()));
         }
         for (ReviewEvent event : added) {
             append(tx, events, graph, review, event);
@@ -161,9 +162,9 @@ final class ReviewStore {
         if (event.kind().isRefusal()) {
             ReviewNotes.hold(tx, graph, review, event.actor());
         }
-        if (event.isFeedback() && !event.actor().equals(review.author())) {
-            new Inbox(graph, review.author()).add(tx, review, event);
-        }
+        review.authors()
+                .filter(author -> event.isFeedback() && !event.actor().equals(author))
+                .forEach(author -> new Inbox(graph, author).add(tx, review, event));
         if (event.kind() == Kind.COMMENT || event.kind() == Kind.LEFT_OUT) {
             events.emit(
                     tx,
@@ -270,7 +271,7 @@ final class ReviewStore {
         Optional<String> parent =
                 graph.findBranch(tx.snapshot(), review.from())
                         .flatMap(Branch::parent)
-                        .filter(name -> !name.equals(review.into()));
+                        .filter(name -> !name.equals(review.into()) && !name.equals(Branch.MAIN));
         Optional<String> refused =
                 Stream.concat(Stream.of(review.from()), parent.stream())
                         .flatMap(branch ->

@@ -287,26 +287,36 @@ record RowReverts(
                                 : interpreter.scope(row));
     }
 
-    /** The {@linkplain ReviewEvent#scopes scopes} of some rows. Too many count as all. */
+    /**
+     * The {@linkplain ReviewEvent#scopes scopes} of some rows. Too many, or only links, count as
+     * all.
+     */
     static List<String> scopes(
             ChangeInterpreter interpreter,
             StoredReview review,
             Collection<EntityKey> keys,
             GraphView before,
             GraphView after) {
-        List<String> scopes =
+        List<EntityKey> rows =
                 keys.stream()
                         .filter(key ->
                                 review.part()
                                         .filter(part -> !part.without().contains(key))
                                         .isPresent())
+                        .toList();
+        List<String> scopes =
+                rows.stream()
                         .map(key -> scope(interpreter, key, before, after))
                         .filter(Optional::isPresent)
                         .map(ReviewEvent::scope)
                         .distinct()
                         .limit(SCOPES_MAX + 1)
                         .toList();
-        return scopes.size() > SCOPES_MAX ? List.of() : scopes;
+        return scopes.size() > SCOPES_MAX
+                        || (scopes.isEmpty()
+                                && rows.stream().anyMatch(EntityKey.EdgeKey.class::isInstance))
+                ? List.of(ReviewEvent.EVERYWHERE)
+                : scopes;
     }
 
     /** The first of some changes between two states. */

@@ -72,8 +72,8 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A branch has at most one open review into {@code main}.
- *   <li>A proposed write that is not merged has an open or returned review, unless its agent closes
- *       that: the transaction of a merge or rejection opens the next one.
+ *   <li>A proposed write that is not merged has an open or returned review: the transaction of a
+ *       merge or rejection opens the next one.
  *   <li>A merge, leave-out or rejection applies to the commit that its reviewer has read.
  *   <li>A decision is one transaction: its commit, the state of the review and the notice.
  *   <li>A refusal does not undo a later change of a proposed node. Later facts stay, but a
@@ -294,7 +294,21 @@ public final class StandingBranches {
                 List.of());
     }
 
-    /** Lets the head wait behind a returned review. Returns false if that has ended. */
+    /**
+     * Proposes the head without moving an open review, for a write that may have made no commit.
+     */
+    public void proposeLater(Principal principal, Graph graph, String branch) {
+        if (!core.store()
+                .transact(tx ->
+                        ReviewStore.open(tx, graph.id(), branch, Branch.MAIN)
+                                .filter(review ->
+                                        defer(tx, principal, graph, review.id(), Optional.empty()))
+                                .isPresent())) {
+            var _ = propose(principal, graph, branch, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /** Lets the head wait behind a review. Returns false if that has ended. */
     private boolean defer(
             Transaction tx, Principal principal, Graph graph, String id, Optional<String> message) {
         StoredReview review = ReviewStore.find(tx, graph.id(), id).orElseThrow();

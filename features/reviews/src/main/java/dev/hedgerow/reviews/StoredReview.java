@@ -81,7 +81,9 @@ record StoredReview(
     /** The title of a request without one: the first line of its message. */
     public static String title(String message, String from) {
         String line = message.strip().lines().findFirst().orElse("Merge " + from);
-        return line.length() <= TITLE_MAX ? line : line.substring(0, TITLE_MAX - 1) + "…";
+        return line.length() <= TITLE_MAX
+                ? line
+                : line.substring(0, line.offsetByCodePoints(TITLE_MAX, -1)) + "…";
     }
 
     /** A new review of the heads of two branches. */
@@ -164,9 +166,13 @@ record StoredReview(
                 part);
     }
 
+    Stream<String> authors() {
+        return Stream.of(author, submitter).distinct();
+    }
+
     /** Whether an actor has asked for this merge, or is the user whose token or agent has. */
     boolean isBy(String actor) {
-        return Stream.of(author, submitter)
+        return authors()
                 .anyMatch(each -> each.equals(actor) || Principal.person(each).equals(actor));
     }
 

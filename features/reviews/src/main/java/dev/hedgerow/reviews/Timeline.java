@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -15,6 +16,7 @@ import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -31,6 +33,9 @@ record Timeline(GraphId graph, String review) {
     static final String EVENTS = "review-event";
     static final String REFUSALS = "refusal";
     private static final int REFUSALS_MAX = 200;
+
+    /** The newest commits, whose actors an event names. */
+    private static final int COMMITS_MAX = 20;
 
     // The lengths at which events are refused. They are staggered, so that nobody can fill a
     // timeline to prevent a decision.
@@ -74,9 +79,18 @@ record Timeline(GraphId graph, String review) {
                 .map(Timeline::decode);
     }
 
-    /** The last event that says which version an actor has read. */
+    /**
+     * The last event that says which version an actor has read. No version from before their
+     * leave-out counts, or it would hide the return of those rows.
+     */
     Optional<ReviewEvent> lastReview(Reader reader, String actor) {
-        return last(reader, each -> each.actor().equals(actor) && each.seen().isPresent());
+        return last(
+                        reader,
+                        each ->
+                                each.actor().equals(actor)
+                                        && (each.seen().isPresent()
+                                                || each.kind() == Kind.LEFT_OUT))
+                .filter(each -> each.seen().isPresent());
     }
 
     /**
@@ -133,23 +147,30 @@ record Timeline(GraphId graph, String review) {
                 of(graph, review).last(reader).filter(each -> each.kind() != Kind.COMMITS_ADDED);
         try {
             return last.flatMap(event ->
-                    graph.log(review.from(), Optional.empty(), 1).stream()
-                            .findFirst()
-                            .filter(head -> head.id().compareTo(event.stamp()) > 0)
-                            .map(head ->
-                                    new ReviewEvent(
-                                            event.id() + 1,
-                                            ReviewEvent.of(
-                                                            Kind.COMMITS_ADDED,
-                                                            head.actor(),
-                                                            head.id().instant())
-                                                    .fields())));
+                    commitsAfter(event, graph.log(review.from(), Optional.empty(), COMMITS_MAX)));
         } catch (HedgerowException e) {
             if (e.failure() != Failure.BRANCH_NOT_FOUND) {
                 throw e;
             }
             return Optional.empty();
         }
+    }
+
+    private static Optional<ReviewEvent> commitsAfter(ReviewEvent last, List<Commit> log) {
+        List<Commit> added =
+                log.stream().filter(commit -> commit.id().compareTo(last.stamp()) > 0).toList();
+        String actors =
+                added.reversed().stream()
+                        .map(Commit::actor)
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        return added.stream()
+                .findFirst()
+                .map(head ->
+                        new ReviewEvent(
+                                last.id() + 1,
+                                ReviewEvent.of(Kind.COMMITS_ADDED, actors, head.id().instant())
+                                        .fields()));
     }
 
     /** The lines of the newest leave-outs and rejections of a graph. */

@@ -192,7 +192,10 @@ record MemoryReviewer(HedgerowClient client) {
                         new ReviewEndpoints.ReturnReviewRequest(
                                 GRAPH,
                                 review.id(),
-                                new Review.ReturnReview(reason, Optional.of(review.commit()))));
+                                new Review.ReturnReview(
+                                        reason,
+                                        Optional.of(review.commit()),
+                                        review.effect().map(Review.Effect::intoCommit))));
     }
 
     void reject(Review review, String reason) {

@@ -202,7 +202,7 @@ public final class ReviewCommands implements PlainCommand.Group {
     private static Optional<String> lastReview(Review review) {
         if (review.lastReview().isEmpty()) {
             throw UsageErrors.of(
-                    "--since-last-review needs an open review that you have reviewed before: read all of review %s without it"
+                    "--since-last-review needs an open review that you have reviewed with a command that 'review show' printed: read all of review %s without it"
                             .formatted(review.id()));
         }
         return review.lastReview().map(String::valueOf);
@@ -524,10 +524,17 @@ public final class ReviewCommands implements PlainCommand.Group {
                             description = "A row or group that 'review show' lists")
                     Optional<String> change,
             @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
-                    Optional<String> ifFrom) {
+                    Optional<String> ifFrom,
+            @Option(
+                            names = "--if-into",
+                            paramLabel = "COMMIT",
+                            description = "The target's commit that 'review show' printed")
+                    Optional<String> ifInto) {
         var request =
                 new ReviewEndpoints.CommentRequest(
-                        graphAddress.graph(), id, new Review.Comment(message, change, ifFrom));
+                        graphAddress.graph(),
+                        id,
+                        new Review.Comment(message, change, ifFrom, ifInto));
         return session.answer(
                 session.node().call(ReviewEndpoints.COMMENT_ON_REVIEW, request),
                 r -> session.print("Commented on review " + r.id()));
@@ -544,11 +551,16 @@ public final class ReviewCommands implements PlainCommand.Group {
                             description = "What the author should change")
                     String message,
             @Option(names = "--if-from", paramLabel = "COMMIT", description = SEEN)
-                    Optional<String> ifFrom) {
+                    Optional<String> ifFrom,
+            @Option(
+                            names = "--if-into",
+                            paramLabel = "COMMIT",
+                            description = "The target's commit that 'review show' printed")
+                    Optional<String> ifInto) {
         return session.answer(
                 session.node()
                         .graph(graphAddress.graph())
-                        .returnReview(id, new Review.ReturnReview(message, ifFrom)),
+                        .returnReview(id, new Review.ReturnReview(message, ifFrom, ifInto)),
                 r -> session.print("Returned review %s to %s".formatted(r.id(), r.author())));
     }
 

@@ -73,10 +73,10 @@ record ReviewTimeline(Session session) {
                                         + session.command(
                                                 "review show %s --since-last-review"
                                                         .formatted(name))));
-        session.print(
-                "Request changes: "
-                        + session.command(
-                                "review return %s --if-from %s -m TEXT"
-                                        .formatted(name, effect.fromCommit())));
+        String seen =
+                "%s --if-from %s --if-into %s -m TEXT"
+                        .formatted(name, effect.fromCommit(), effect.intoCommit());
+        session.print("Comment: " + session.command("review comment " + seen) + " [--change ID]");
+        session.print("Request changes: " + session.command("review return " + seen));
     }
 }

@@ -97,7 +97,9 @@ final class ReviewTool {
     }
 
     static ToolAnswer comment(ToolCall call) {
-        var body = new Review.Comment(call.text("message"), Optional.empty(), Optional.empty());
+        var body =
+                new Review.Comment(
+                        call.text("message"), Optional.empty(), Optional.empty(), Optional.empty());
         return new Content(
                 ReadTools.fields(
                         call.send(

@@ -26,6 +26,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Conflicts;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -316,9 +317,13 @@ final class WriteTools {
                         call.optional("into"),
                         Optional.empty(),
                         call.optional("message"));
+        // The request counts as the answer, also to feedback that came while the agent was working.
+        var content = new LinkedHashMap<String, Object>();
+        ReviewTool.addFeedback(call, content);
+        content.remove("next_step");
         Map<String, Object> review =
                 call.send(ReviewEndpoints.OPEN_REVIEW, new OpenReviewRequest(call.graph(), body));
-        var content = ReadTools.fields(review, "graph");
+        content.putAll(ReadTools.fields(review, "graph"));
         content.put("merged", "merged".equals(review.get("state")));
         content.put("review", String.valueOf(review.get("id")));
         content.putAll(ReadTools.fields(review, "notAutomatic"));

@@ -356,6 +356,7 @@ tools:
       checksNotRun: {type: object, optional: true}
       violations: {type: array, optional: true}
       earlier: {type: string, optional: true}
+      feedback: {type: array, optional: true, description: What was unanswered before this call}
 
   - name: reviews
     title: Read requests to merge

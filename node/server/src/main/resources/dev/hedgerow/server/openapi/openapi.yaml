@@ -2933,18 +2933,18 @@ components:
         leftOut: {type: boolean}
       additionalProperties: false
     ColumnSummary:
-      description: "The values of one property in the rows of a group, after the change or before the deletion."
+      description: "The values of one property in a group, after the change or before the deletion."
       type: object
       required: [scope, name, property, rows, total, values]
       properties:
-        scope: {type: string, description: "The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves"}
+        scope: {type: string, description: "The rows that it describes: empty for the group's own, the type of the relationships that accompany its nodes, or `old` or `new` for the halves of moves. `old` also has the values that updates overwrite, if some are rare."}
         name: {type: string}
         property: {type: boolean, description: "False if `name` is `node`, `source`, `target` or `labels` of the row itself"}
         rows: {type: integer, description: "The number of rows that have it"}
         total: {type: integer, description: "The number of rows in its scope"}
         distinct: {type: integer, description: "The number of distinct values; absent if they were not counted"}
         values: {type: array, items: {$ref: "#/components/schemas/ValueCount"}, description: "Most frequent first. Above 30 distinct values, only the most frequent and the rare ones."}
-        min: {type: string, description: "The smallest number, if it has numbers"}
+        min: {type: string, description: "The smallest number, if it has only numbers"}
         max: {type: string, description: "The largest number"}
     Commit:
       description: "One commit of a branch."
@@ -4471,7 +4471,7 @@ components:
       type: object
       required: [comment]
       properties:
-        comment: {type: integer, description: "Its number in the timeline"}
+        comment: {type: integer, description: "Its number in the timeline; 1 for the title and description"}
       additionalProperties: false
     Release:
       description: "The commit that readers of a branch see."
@@ -4581,7 +4581,8 @@ components:
       required: [message]
       properties:
         message: {type: string, maxLength: 2000, description: "What the author should change"}
-        ifFrom: {type: string, description: "The commit that you have read. Default: that of your last review, or of the opening"}
+        ifFrom: {type: string, description: "The `fromCommit` that you have read, for `lastReview`"}
+        ifInto: {type: string, description: "The `intoCommit` that you have read"}
       additionalProperties: false
     RevertTo:
       description: "A request to revert a branch to an earlier state."
@@ -4628,7 +4629,8 @@ components:
       properties:
         message: {type: string, maxLength: 2000, description: "Plain text"}
         change: {type: string, description: "The id of the row or group that it refers to"}
-        ifFrom: {type: string, description: "The commit that you have read. Default: that of your last review, or of the opening"}
+        ifFrom: {type: string, description: "The `fromCommit` that you have read, for `lastReview`"}
+        ifInto: {type: string, description: "The `intoCommit` that you have read"}
       additionalProperties: false
     ReviewConflict:
       description: "A conflict, and the decision that applies to its present values."

@@ -12,8 +12,10 @@ import static dev.hedgerow.api.GraphEndpoints.DELETE_GRAPH;
 import static dev.hedgerow.api.GraphEndpoints.RENAME_GRAPH;
 import static dev.hedgerow.api.ReviewEndpoints.APPROVE_REVIEW;
 import static dev.hedgerow.api.ReviewEndpoints.CHANGE_RULES;
+import static dev.hedgerow.api.ReviewEndpoints.COMMENT_ON_REVIEW;
 import static dev.hedgerow.api.ReviewEndpoints.MERGE_REVIEW;
 import static dev.hedgerow.api.ReviewEndpoints.OPEN_REVIEW;
+import static dev.hedgerow.api.ReviewEndpoints.REDACT_COMMENT;
 import static dev.hedgerow.api.RowEndpoints.MUTATE;
 import static dev.hedgerow.api.StorageEndpoints.ERASE_NODE;
 import static dev.hedgerow.api.StorageEndpoints.UNDELETE_GRAPH;
@@ -114,6 +116,14 @@ record Step(Endpoint<?, ?> endpoint, String request, List<String> actions) {
 
     private static final List<Step> APPROVAL =
             List.of(
+                    of(
+                            COMMENT_ON_REVIEW,
+                            "{'graph': 'g#', 'review': '$', 'body': {'message': 'planted'}}",
+                            "comment on a review"),
+                    of(
+                            REDACT_COMMENT,
+                            "{'graph': 'g#', 'review': '$', 'body': {'comment': 2}}",
+                            "redact a comment"),
                     of(
                             APPROVE_REVIEW,
                             "{'graph': 'g#', 'review': '$', 'body': {}}",

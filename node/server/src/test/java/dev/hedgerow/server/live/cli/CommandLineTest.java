@@ -370,7 +370,9 @@ final class CommandLineTest {
                 branch create b work
                 query b@work `CREATE (:Town {code: 'B'})` => (?<work>co_\\w+)
                 review open b work --into stage => review (?<review>\\d+)
-                review return b %review --message again --if-from %work
+                review show b %review => --if-into (?<target>\\w+)
+                review comment b %review --message so --if-into %target
+                review return b %review --message again --if-from %work --if-into %target
                 review open b work --into stage --title Renamed --message Done => Updated review
                 review redact b %review 2
                 review show b %review --since-last-review => : Renamed.*redacted by.*> Done.*No row has changed

@@ -102,4 +102,34 @@ final class FeedbackTest extends MemoryFixture {
         }
         assertThat(memory.main()).hasSize(30);
     }
+
+    @Test
+    void feedbackOnAnEmptiedReviewStaysInItsScope() {
+        robin.overHttp().in("ann").remember("Ann is ill.");
+        ok(memory.read("1").leaveOut("Ann is ill.", false));
+        Reading review = memory.read("1");
+        ok(review.reject("Private"));
+        ok(review.act("comments", Map.of("message", "Health")));
+
+        assertThat(notices(robin.in("ann"))).contains("Private", "Health");
+        assertThat(notices(robin.in("bob"))).isEmpty();
+    }
+
+    @Test
+    void knownFactIsProposedAndItsAgentCannotCloseTheReview() {
+        robin.overHttp().remember("A.");
+        robin.remember("B.");
+        robin.overHttp().remember("B.");
+        ok(memory.read("1").merge());
+
+        assertThat(memory.read("2").facts("insert")).containsExactly("B.");
+        assertThat(
+                        server.ask(
+                                        robin.token(),
+                                        "POST",
+                                        "/v1/graphs/%s/reviews/2/close".formatted(memory.name()),
+                                        Map.of())
+                                .code())
+                .isEqualTo("forbidden");
+    }
 }

@@ -93,7 +93,11 @@ final class TimelineTest {
 
     private JsonNode act(String action, Map<String, ?> body) {
         var seen = new HashMap<String, Object>(body);
-        seen.put("ifFrom", get("/reviews/1").at("/effect/fromCommit"));
+        JsonNode effect = get("/reviews/1").get("effect");
+        seen.put("ifFrom", effect.get("fromCommit"));
+        if (action.equals("leave-out")) {
+            seen.put("ifDecisions", effect.get("decisions"));
+        }
         return ok(graph.post(admin, "/reviews/1/" + action, seen)).json();
     }
 
@@ -200,7 +204,9 @@ final class TimelineTest {
         // A comment that names no commit does not prove that its writer has read these.
         ok(graph.post(admin, "/reviews/1/comments", Map.of("message", "Soon")));
         assertThat(since()).isEqualTo(expected);
-        act("comments", Map.of("message", "Good"));
+        act(
+                "comments",
+                Map.of("message", "Good", "ifInto", get("/reviews/1").at("/effect/intoCommit")));
         assertThat(since()).isEmpty();
     }
 
@@ -328,5 +334,76 @@ final class TimelineTest {
                 .isEqualTo(499);
         assertThat(act("return", Map.of("message", "No")).get("state").asString())
                 .isEqualTo("returned");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void sinceShowsWhatARowOverwritesInMainAndWhatItDrops(boolean isTyped) {
+        open(isTyped, "MATCH (i:Item {id: 1}) SET i.name = 'renamed'");
+        act("return", Map.of("message", "Again"));
+        ok(graph.run(admin, "main", price(1, 5)));
+        ok(graph.post(agent, "/merge", Map.of("from", "main", "into", BRANCH)));
+        ok(graph.run(agent, BRANCH, price(1, 1) + ", i.name = 'item number 1.'"));
+
+        assertThat(since()).containsExactly("1: 5 1");
+        assertThat(get("/reviews/1/groups?since=2").toString()).contains("renamed");
+    }
+
+    @Test
+    void versionThatAReviewerMayNotHaveSeenDoesNotCountAsRead() {
+        open(true, price(1, 9));
+        ok(graph.run(agent, BRANCH, price(1, 1)));
+        assertThat(
+                        ok(graph.post(admin, "/reviews/1/return", Map.of("message", "Empty")))
+                                .json()
+                                .has("lastReview"))
+                .isFalse();
+    }
+
+    @Test
+    void sinceStartsAtTheTargetThatWasRead() {
+        open(true, price(1, 9));
+        ok(graph.post(agent, "/branches", Map.of("name", "agent/first", "from", BRANCH)));
+        ok(graph.run(agent, BRANCH, price(1, 1)));
+        JsonNode read = get("/reviews/1").get("effect");
+        ok(graph.merge(admin, graph.review(agent, "agent/first")));
+
+        assertThat(act("return", Map.of("message", "Empty")).has("lastReview")).isFalse();
+        act("return", Map.of("message", "Empty", "ifInto", read.get("intoCommit")));
+        assertThat(since()).containsExactly("1: 9 1");
+    }
+
+    @Test
+    void commentOnAGroupOfALaterRoundQuotesItsTitle() {
+        open(true, price(1, 2));
+        act("return", Map.of("message", "All"));
+        ok(graph.run(agent, BRANCH, "MATCH (i:Item) SET i.price = 3"));
+        JsonNode group = get("/reviews/1/groups?since=2").at("/groups/0");
+        assertThat(group.get("text").asString()).contains("! the old price is 2 in only 1 of 50");
+
+        for (int i = 0; i < 2; i++) {
+            act("comments", Map.of("message", "Why?", "change", group.get("id")));
+        }
+        assertThat(tool("merge", Map.of("from", BRANCH)))
+                .contains("Why?", "price becomes 3 on 50 Item");
+    }
+
+    @Test
+    void redactionOfTheOpeningRemovesTitleAndDescription() {
+        open(true, price(1, 2));
+        assertThat(ok(graph.post(admin, "/reviews/1/redact", Map.of("comment", 1))).body())
+                .doesNotContain("Prices", "spring");
+    }
+
+    @Test
+    void personWhoOpensAndClosesTheReviewOfAnAgentRejectsIt() {
+        open(true, price(1, 2));
+        graph.review(admin, graph.branch(agent, "agent/y", price(2, 2)));
+        graph.review(agent, "agent/y");
+        ok(graph.post(admin, "/reviews/2/close", Map.of("reason", "Wrong")));
+
+        assertThat(tool("reviews", Map.of())).contains("Wrong");
+        assertThat(graph.review(agent, "agent/y").json().at("/earlier/text").asString())
+                .isEqualTo("Wrong");
     }
 }
