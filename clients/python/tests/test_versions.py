@@ -101,7 +101,7 @@ def test_rule_merges_a_small_review_and_a_person_a_part(shop: hedgerow.Graph) ->
     assert rules.merges["main"].updates == {"Customer": ("visits",)}
     assert review.not_automatic
     assert f'{unwanted}  + Customer "b"' in repr(groups)
-    assert shop.reviews.get(review).timeline[-1].text == "No"
+    assert shop.reviews.get(review).timeline[1].text == "No"
     assert shop.query("MATCH (c:Customer) RETURN c.id_ AS id ORDER BY id").column("id") == [
         "a",
         "c",
