@@ -96,7 +96,7 @@ record Inbox(GraphId graph, String author) {
 
     /**
      * Feedback on a review without facts concerns those that it had. If they are unknown after its
-     * end, nobody gets it.
+     * end, nobody gets a comment.
      */
     private List<String> scopes(Reader reader, StoredReview review, ReviewEvent event) {
         if (!review.isStanding()) {
@@ -106,7 +106,7 @@ record Inbox(GraphId graph, String author) {
                 .last(reader, each -> !each.scopes().isEmpty())
                 .map(ReviewEvent::scopes)
                 .orElse(
-                        review.state().isOpen() || event.count() > 0
+                        review.state().isOpen() || event.kind().isRefusal()
                                 ? List.of(ReviewEvent.EVERYWHERE)
                                 : List.of());
     }

@@ -306,6 +306,9 @@ record RowReverts(
                         .toList();
         List<String> scopes =
                 rows.stream()
+                        // Entities are shared, so any scope can have cost a fact its relationship.
+                        .filter(key ->
+                                key instanceof EntityKey.NodeKey || content(after, key).isPresent())
                         .map(key -> scope(interpreter, key, before, after))
                         .filter(Optional::isPresent)
                         .map(ReviewEvent::scope)

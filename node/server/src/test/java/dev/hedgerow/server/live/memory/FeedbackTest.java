@@ -132,4 +132,14 @@ final class FeedbackTest extends MemoryFixture {
                                 .code())
                 .isEqualTo("forbidden");
     }
+
+    @Test
+    void rejectionOfAReviewThatNeverHadFactsReachesItsAgent() {
+        robin.call("forget", Map.of("facts", List.of(robin.remember("Bo pays.", "Bo"))));
+        String id = robin.propose();
+        ok(memory.read(id).leaveOut("Bo", false));
+        ok(memory.read(id).reject("Empty"));
+
+        assertThat(notices(robin)).contains("Empty");
+    }
 }
