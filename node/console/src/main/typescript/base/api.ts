@@ -376,6 +376,19 @@ export interface ChangePassword {
     password: string;
 }
 
+/** A change as a review's timeline keeps it. Long values end in an ellipsis. */
+export interface ChangeQuote {
+    /** Absent for a group or a conflict */
+    op?: "insert" | "update" | "delete";
+    /** That of a row, the title of a group, the kind of a memory's entry, or the id of a conflict */
+    label: string;
+    /** The node, or the source and the target of a relationship; otherwise empty */
+    nodes: Caption[];
+    fields: ChangedField[];
+    /** The number of further fields */
+    unlistedFields: number;
+}
+
 /** A change of a release. */
 export interface ChangeRelease {
     /** `promote`, `rollback` or `follow` */
@@ -2610,6 +2623,8 @@ export interface ReviewEvent {
     count: number;
     /** The first of them, an escaped line each; none after an erasure in the graph */
     changes: string[];
+    /** The same changes as structured data */
+    quotes: ChangeQuote[];
     /** The review that undoes this one; for `opened`, the one that this undoes */
     related?: string;
     /** Who has removed its text */

@@ -1,12 +1,13 @@
 /** The events of a review, and the form that adds a comment. */
 import { useState } from "react";
-import type { Review, ReviewEvent } from "../base/api";
+import type { ChangeQuote, Review, ReviewEvent } from "../base/api";
 import { useCaller } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Link, Time } from "../base/parts";
 import { requestOnce } from "../base/request";
 import { useAction } from "./action";
 import { reviewPath } from "./data";
+import { Ends, Sign, Value } from "./row";
 import { Text, escaped } from "./text";
 
 /** The newest events, which are shown without a click. */
@@ -69,22 +70,43 @@ function Redact({ review, event }: { review: Review; event: ReviewEvent }) {
     );
 }
 
+const Quote = ({ of: { op, label, nodes, fields, unlistedFields } }: { of: ChangeQuote }) => (
+    <blockquote>
+        {op && <Sign op={op} />} {nodes.length > 0 && <Ends of={nodes} />} {nodes.length !== 1 && <bdi>{label}</bdi>}
+        {fields.map(({ name, kind, before, after }, index) => (
+            <div key={index}>
+                <bdi>{name}</bdi>:{" "}
+                {op === "update" && (
+                    <>
+                        <Value kind={before === undefined ? "value" : kind} text={before ?? "null"} /> →{" "}
+                    </>
+                )}
+                <Value
+                    kind={after === undefined && op === "update" ? "value" : kind}
+                    text={(op === "delete" ? before : after) ?? "null"}
+                />
+            </div>
+        ))}
+        {unlistedFields > 0 && <div className="muted">and {plural(unlistedFields, "more value")}</div>}
+    </blockquote>
+);
+
 function Event({ event, review, seen, onSince }: Context & { event: ReviewEvent }) {
-    const { id, kind, actor, at, text, changes, related, redactedBy } = event;
+    const { id, kind, actor, at, text, quotes, related, redactedBy } = event;
     const isOutdated =
         event.byReviewer && REVIEWING.includes(kind) && event.commit && event.commit !== seen?.fromCommit;
-    const quoted = changes.map((line, index) => <blockquote key={index}>{line}</blockquote>);
+    const quoted = quotes.map((quote, index) => <Quote key={index} of={quote} />);
     return (
         <li className={kind}>
             <p className="muted">
                 <b>{actor}</b> {verb(event)} {related && <ReviewLink graph={review.graph} id={related} />} ·{" "}
                 <Time of={at} />
             </p>
-            {changes.length <= QUOTED ? (
+            {quotes.length <= QUOTED ? (
                 quoted
             ) : (
                 <details>
-                    <summary>Show {plural(changes.length, "change")}</summary>
+                    <summary>Show {plural(quotes.length, "change")}</summary>
                     {quoted}
                 </details>
             )}

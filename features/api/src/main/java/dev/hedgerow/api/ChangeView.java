@@ -174,6 +174,23 @@ public record ChangeView(
             String text) {}
 
     /**
+     * A change as a review's timeline keeps it. Long values end in an ellipsis.
+     *
+     * @param op absent for a group or a conflict
+     * @param label that of a row, the title of a group, the kind of a memory's entry, or the id of
+     *     a conflict
+     * @param nodes the node, or the source and the target of a relationship; otherwise empty
+     * @param unlistedFields the number of further fields
+     */
+    @SchemaName("ChangeQuote")
+    public record Quote(
+            @Constraint(oneOf = {"insert", "update", "delete"}) Optional<String> op,
+            String label,
+            List<Caption> nodes,
+            List<Field> fields,
+            int unlistedFields) {}
+
+    /**
      * One change of a memory, with its whole texts.
      *
      * @param heading under which it is listed: an entity, or why it comes first. Entries with one

@@ -117,6 +117,7 @@ public record Review(
      * @param change the id of the row or group that a comment refers to
      * @param count of the rows or conflicts that it concerns
      * @param changes the first of them, an escaped line each; none after an erasure in the graph
+     * @param quotes the same changes as structured data
      * @param related the review that undoes this one; for {@code opened}, the one that this undoes
      * @param redactedBy who has removed its text
      */
@@ -149,6 +150,7 @@ public record Review(
             Optional<String> change,
             long count,
             List<String> changes,
+            List<ChangeView.Quote> quotes,
             Optional<String> related,
             Optional<String> redactedBy) {
         /** Who did what, such as {@code mia requested changes}. */

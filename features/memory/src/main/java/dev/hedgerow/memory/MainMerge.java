@@ -13,6 +13,7 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.reviews.StandingBranches;
 import dev.hedgerow.schema.OpenRow;
 import java.util.HashMap;
 import java.util.List;
@@ -63,8 +64,14 @@ record MainMerge(MemoryBranch memory) {
         MergeRequest request =
                 merge.inCommit(core.authorizer().guard(principal, graph, merge.into()).ofMerge());
         MergeOutcome outcome =
-                core.engine()
-                        .merge(principal.origin(), principal.account(), graph, request, _ -> {});
+                StandingBranches.withoutProposal(() ->
+                        core.engine()
+                                .merge(
+                                        principal.origin(),
+                                        principal.account(),
+                                        graph,
+                                        request,
+                                        _ -> {}));
         if (outcome instanceof MergeOutcome.Conflicts(var conflicts, _)
                 && merge.resolutions().isEmpty()
                 && !joins(conflicts).isEmpty()) {

@@ -18,6 +18,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.reviews.StandingBranches;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
@@ -154,8 +155,17 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
         List<LabelRule> missing =
                 MemorySchema.missing(schema, core.queries().hasModel(Optional.empty()));
         if (!missing.isEmpty()) {
-            core.cypher()
-                    .declare(principal, graph, memory.name, MemorySchema.outdated(schema), missing);
+            var _ =
+                    StandingBranches.withoutProposal(() -> {
+                        core.cypher()
+                                .declare(
+                                        principal,
+                                        graph,
+                                        memory.name,
+                                        MemorySchema.outdated(schema),
+                                        missing);
+                        return true;
+                    });
         }
         return memory;
     }

@@ -137,10 +137,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                         write.run(
                                 new MemoryWrite.Attempt(
                                         MemoryView.ofHead(memory, scope), unmerged, commit));
-        MemoryWrite.Result result =
-                isReviewed
-                        ? standing.proposing(memory.principal(), memory.graph(), memory.name(), run)
-                        : run.get();
+        MemoryWrite.Result result = isReviewed ? run.get() : StandingBranches.withoutProposal(run);
         List<Review.Event> notices = notices(memory, scope);
         standing.acknowledge(memory.principal(), memory.graph(), scope, notices, false);
         Optional<Memory.Proposal> proposal = Optional.empty();

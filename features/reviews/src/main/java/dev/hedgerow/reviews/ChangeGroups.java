@@ -181,7 +181,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         rows.stream()
                 .filter(row -> !row.isEdge())
                 .forEach(row -> units.put(row.key(), new ArrayList<>(List.of(row))));
-        var moves = new MovedRelationships(rows);
+        var moves = new MovePairs(rows);
         for (Row edge : rows) {
             Optional<Row> partner = moves.partner(edge);
             if (partner.isPresent()) {

@@ -104,7 +104,7 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                                                 ReviewStore.find(tx, graph.id(), review.id())
                                                         .orElseThrow(),
                                                 event);
-                                        new Inbox(graph.id(), principal.actor())
+                                        new FeedbackInbox(graph.id(), principal.actor())
                                                 .answer(
                                                         tx,
                                                         item -> item.review().equals(review.id()));
@@ -279,10 +279,12 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                         .filter(group -> group.isMany() && group.id().equals(change))
                         .findFirst()
                         .flatMap(ChangeGroups.Group::title)
+                        .map(title -> Excerpts.cut(title, TITLE_MAX))
                         .map(title ->
                                 List.of(
                                         new ReviewEvent.Line(
-                                                Excerpts.cut(title, TITLE_MAX),
+                                                title,
+                                                ChangeQuotes.ofGroup(title),
                                                 ReviewEvent.EVERYWHERE)))
                         .orElseGet(() ->
                                 RowReverts.describe(
@@ -409,7 +411,7 @@ record CommentResource(Core core, Events events, ReviewResource reviews, ReviewC
                                 Privilege.READ,
                                 ReviewResource.READ,
                                 request.graph());
-        var inbox = new Inbox(graph.id(), call.principal().actor());
+        var inbox = new FeedbackInbox(graph.id(), call.principal().actor());
         return reviews.read(now ->
                 new Review.Feedback(
                         inbox.view(now, inbox.shown(now, _ -> true), _ -> true),

@@ -27,6 +27,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewIndex.Row;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
@@ -384,7 +385,7 @@ final class LeaveOuts {
     private static HedgerowException wrongState(StoredReview review, String problem) {
         return HedgerowException.of(
                 Failure.WRONG_STATE,
-                "Nothing was left out: the branch %s %s".formatted(review.from(), problem));
+                "Cannot leave rows out: the branch %s %s".formatted(review.from(), problem));
     }
 
     private Plan plan(
@@ -396,7 +397,8 @@ final class LeaveOuts {
         List<Row> rows = opened.index().select(request.ids());
         GraphView source = opened.source();
         try (GraphView base = graph.view(at)) {
-            requireSameTypes(review, base, opened);
+            requireSameTypes(review, base.schema(), source.schema());
+            requireSameTypes(review, source.schema(), opened.index().preview().schema());
             Set<EntityKey> keys =
                     rows.stream()
                             .map(Row::key)
@@ -407,7 +409,7 @@ final class LeaveOuts {
             }
             addImplied(keys, opened.index().implied(), graph, review, base, source);
             int selected = keys.size();
-            var moves = new MovedRelationships(uninterpreted(opened.index()));
+            var moves = new MovePairs(uninterpreted(opened.index()));
             if (request.withDependents().orElse(false) || !request.splitMoves().orElse(false)) {
                 keys.addAll(moves.involving(keys));
             }
@@ -537,14 +539,16 @@ final class LeaveOuts {
         }
     }
 
-    private static void requireSameTypes(
-            StoredReview review, GraphView base, ReviewChanges.Opened opened) {
-        GraphView source = opened.source();
-        if (!Stream.concat(
-                        Schemas.compare(base.schema(), source.schema()).stream(),
-                        Schemas.compare(source.schema(), opened.index().preview().schema())
-                                .stream())
-                .allMatch(LeaveOuts::keepsRows)) {
+    /** Fails if the merge base or a schema change prevents every leave-out. It reads no rows. */
+    static void requireRestorable(Graph graph, StoredReview review) {
+        try (GraphView base = graph.view(base(graph, review))) {
+            requireSameTypes(review, base.schema(), graph.schema(review.from()));
+            requireSameTypes(review, base.schema(), graph.schema(review.into()));
+        }
+    }
+
+    private static void requireSameTypes(StoredReview review, Schema before, Schema after) {
+        if (!Schemas.compare(before, after).stream().allMatch(LeaveOuts::keepsRows)) {
             throw wrongState(
                     review,
                     "has other types or properties than the merge base or the result: change it with Cypher");

@@ -80,6 +80,12 @@ record NamedFields(Map<String, Object> values) {
                 .toList();
     }
 
+    /** The nested rows of a field; empty if it is absent. */
+    Stream<NamedFields> rows(String name) {
+        Tuple rows = find(name, Tuple.class).orElse(Tuple.of());
+        return IntStream.range(0, rows.size()).mapToObj(rows::tuple).map(NamedFields::of);
+    }
+
     /** Stores the keys of an open graph's rows: type and key, and both ends of a relationship. */
     NamedFields withKeys(String name, Set<EntityKey> keys) {
         return with(

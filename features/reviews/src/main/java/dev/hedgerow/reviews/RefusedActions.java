@@ -82,6 +82,7 @@ record RefusedActions(Reader now, Principal principal, Graph graph, StoredReview
 
     private void requireTrimmable() {
         var _ = LeaveOuts.requireChangeable(now, principal, graph, review.id());
+        LeaveOuts.requireRestorable(graph, review);
     }
 
     private boolean has(Privilege privilege, String branch) {

@@ -116,11 +116,9 @@ record ReviewConflicts(Core core, ReviewResource reviews) {
                 decision.take()
                         .map(side -> side.equals("none") ? "decision withdrawn" : "took " + side)
                         .orElse("typed a value");
+        String id = ValueTexts.escaped(Excerpts.cut(decision.conflict(), CONFLICT_CHARS));
         return new ReviewEvent.Line(
-                ValueTexts.escaped(Excerpts.cut(decision.conflict(), CONFLICT_CHARS))
-                        + ": "
-                        + choice,
-                ReviewEvent.EVERYWHERE);
+                id + ": " + choice, ChangeQuotes.ofConflict(id, choice), ReviewEvent.EVERYWHERE);
     }
 
     private Optional<Decision> decision(Principal principal, DecideConflict given) {

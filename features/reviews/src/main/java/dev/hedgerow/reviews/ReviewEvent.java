@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.graph.EntityKey;
@@ -47,8 +48,8 @@ record ReviewEvent(int id, NamedFields fields) {
     /** The commits of both branches with which a reviewer has read a review. */
     record Version(CommitTimestamp from, CommitTimestamp into) {}
 
-    /** A change as text, with the {@linkplain #scope digest} of its memory scope. */
-    record Line(String text, String scope) {}
+    /** A change as text and as data, with the {@linkplain #scope digest} of its memory scope. */
+    record Line(String text, ChangeView.Quote quote, String scope) {}
 
     /** The scope of whatever all scopes of a memory see, and of everything outside memories. */
     static final String EVERYWHERE = "";
@@ -144,18 +145,27 @@ record ReviewEvent(int id, NamedFields fields) {
         return fields.find("count", Long.class).orElse(0L);
     }
 
-    List<Line> lines() {
+    List<String> lines(Predicate<String> isVisible) {
         List<String> texts = fields.strings("lines");
         List<String> scopes = fields.strings("lineScopes");
         return IntStream.range(0, texts.size())
-                .mapToObj(i -> new Line(texts.get(i), scopes.get(i)))
+                .filter(i -> isVisible.test(scopes.get(i)))
+                .mapToObj(texts::get)
                 .toList();
     }
 
     ReviewEvent withChanges(long count, List<Line> lines) {
         return with("count", count)
                 .with("lines", lines.stream().map(Line::text).toList())
-                .with("lineScopes", lines.stream().map(Line::scope).toList());
+                .with("lineScopes", lines.stream().map(Line::scope).toList())
+                .with(
+                        "quotes",
+                        lines.stream()
+                                .map(line ->
+                                        ChangeQuotes.encode(line.quote())
+                                                .with("scope", line.scope())
+                                                .tuple())
+                                .toList());
     }
 
     ReviewEvent about(String change) {
@@ -203,6 +213,7 @@ record ReviewEvent(int id, NamedFields fields) {
                 .erased("text", isErased)
                 .with("lines", null)
                 .with("lineScopes", null)
+                .with("quotes", null)
                 .tuple();
     }
 
@@ -225,9 +236,10 @@ record ReviewEvent(int id, NamedFields fields) {
                 commit().map(CommitTimestamp::toString),
                 fields.find("change", String.class),
                 count(),
-                lines().stream()
-                        .filter(line -> isVisible.test(line.scope()))
-                        .map(Line::text)
+                lines(isVisible),
+                fields.rows("quotes")
+                        .filter(row -> isVisible.test(row.string("scope")))
+                        .map(ChangeQuotes::decode)
                         .toList(),
                 related(),
                 fields.find("redactedBy", String.class));

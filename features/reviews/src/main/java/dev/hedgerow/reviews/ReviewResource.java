@@ -213,7 +213,7 @@ public final class ReviewResource {
                     resubmission(principal, known.get(), next, request.message()));
         }
         if (agent.isEmpty()) {
-            new Inbox(graph.id(), principal.actor()).resubmitted(tx, review);
+            new FeedbackInbox(graph.id(), principal.actor()).resubmitted(tx, review);
         }
         audit.write(tx, principal, OPEN_REVIEW, graph, id, head);
         return id;

@@ -149,7 +149,8 @@ final class ReviewStore {
         write(tx, graph, review);
         if (!review.state().isOpen()) {
             review.authors()
-                    .forEach(author -> new Inbox(graph, author).reviewEnded(tx, review.id()));
+                    .forEach(author ->
+                            new FeedbackInbox(graph, author).reviewEnded(tx, review.id()));
         }
         for (ReviewEvent event : added) {
             append(tx, events, graph, review, event);
@@ -164,7 +165,7 @@ final class ReviewStore {
         }
         review.authors()
                 .filter(author -> event.isFeedback() && !event.actor().equals(author))
-                .forEach(author -> new Inbox(graph, author).add(tx, review, event));
+                .forEach(author -> new FeedbackInbox(graph, author).add(tx, review, event));
         if (event.kind() == Kind.COMMENT || event.kind() == Kind.LEFT_OUT) {
             events.emit(
                     tx,
@@ -476,7 +477,7 @@ final class ReviewStore {
                         COUNTER,
                         Timeline.EVENTS,
                         Timeline.REFUSALS,
-                        Inbox.ROWS,
+                        FeedbackInbox.ROWS,
                         "review-decision")
                 .map(kind -> KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())))
                 .toList();
@@ -489,7 +490,7 @@ final class ReviewStore {
                 attachment(COUNTER, row -> row.tuple().number(0)),
                 attachment(Timeline.EVENTS, row -> Timeline.decode(row).view("")),
                 attachment(Timeline.REFUSALS, row -> row.tuple().string(0) + row.tuple().number(1)),
-                attachment(Inbox.ROWS, Inbox::decode),
+                attachment(FeedbackInbox.ROWS, FeedbackInbox::decode),
                 attachment("open-review", row -> row.tuple().string(0)),
                 attachment(
                         "review-decision",

@@ -84,7 +84,11 @@ final class ReviewViews {
                     .map(event -> event.view(review.id()))
                     .peek(event ->
                             memory.accept(
-                                    HeapSize.of(List.of(event.text().orElse(""), event.changes()))))
+                                    HeapSize.of(
+                                            List.of(
+                                                    event.text().orElse(""),
+                                                    event.changes(),
+                                                    event.quotes()))))
                     .toList();
         }
     }

@@ -34,6 +34,7 @@ public final class Reviews implements Feature {
         var merges = new MergeResource(core, reviews, checks);
         automatic = new AutomaticMerges(core, reviews, merges);
         standing = new StandingBranches(core, events, reviews, automatic);
+        core.authorizer().onStandingCommit(standing::proposeCommit);
         core.databases()
                 .include((principal, graph) ->
                         new TokenVersions(core, reviews, merges, automatic, principal, graph));

@@ -2,6 +2,7 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.Excerpts;
+import dev.hedgerow.api.History;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.catalog.GraphSettings;
@@ -258,6 +259,7 @@ record RowReverts(
                                 .map(entry ->
                                         new ReviewEvent.Line(
                                                 entry.line(),
+                                                ChangeQuotes.of(entry.kind(), entry.view()),
                                                 ReviewEvent.scope(
                                                         entry.rows().stream()
                                                                 .flatMap(key ->
@@ -268,9 +270,12 @@ record RowReverts(
                                                                                 after)
                                                                                 .stream())
                                                                 .findFirst()))),
-                        outlines(core, graph, rows.stream(), before, after).stream()
+                        views(core, graph, rows.stream(), before, after)
                                 .map(row ->
-                                        new ReviewEvent.Line(row.text(), ReviewEvent.EVERYWHERE)))
+                                        new ReviewEvent.Line(
+                                                Excerpts.cut(row.line(), LINE_MAX),
+                                                ChangeQuotes.of(row),
+                                                ReviewEvent.EVERYWHERE)))
                 .limit(LINES_MAX)
                 .toList();
     }
@@ -323,14 +328,18 @@ record RowReverts(
     }
 
     /** The first of some changes between two states. */
-    static List<ChangeView.Outline> outlines(
+    private static Stream<History.Change> views(
             Core core, Graph graph, Stream<ChangedRow> changes, GraphView before, GraphView after) {
         List<ChangedRow> rows = changes.limit(LINES_MAX).toList();
         var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
         rows.forEach(captions::add);
         var _ = captions.complete(List.of(after, before));
-        return rows.stream()
-                .map(row -> RowViews.change(row, captions))
+        return rows.stream().map(row -> RowViews.change(row, captions));
+    }
+
+    static List<ChangeView.Outline> outlines(
+            Core core, Graph graph, Stream<ChangedRow> changes, GraphView before, GraphView after) {
+        return views(core, graph, changes, before, after)
                 .map(row ->
                         new ChangeView.Outline(
                                 row.view().id(),

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Memory.Proposal;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.event.Events;
@@ -11,7 +12,6 @@ import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.core.route.Route;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  *   <li><b>Follow.</b> Before it reads, writes or proposes, {@code features/memory} merges {@code
  *       main} into the branch ({@code MainMerge}). The first write creates the branch.
  *   <li><b>Write,</b> as one commit. Unless the caller opts out, its transaction opens a review if
- *       there is none ({@link #proposing}).
+ *       there is none ({@link #proposeCommit}). So does a write with Cypher, a load or a merge.
  *   <li><b>{@link #propose}</b> opens the review, or moves it to the head. A write proposes if it
  *       has replaced or forgotten a fact. One that only adds leaves a waiting review at its commit,
  *       and the reviewer can add the newer facts. A returned review waits for an answer. A rule of
@@ -119,6 +119,8 @@ public final class StandingBranches {
     /** Of the reviews that one call offers to a rule. */
     private static final int SUCCESSORS_MAX = 3;
 
+    private static final ScopedValue<Boolean> UNPROPOSED = ScopedValue.newInstance();
+
     private final Core core;
     private final Events events;
     private final ReviewResource reviews;
@@ -183,37 +185,33 @@ public final class StandingBranches {
                 .isPresent();
     }
 
-    /**
-     * Runs a write to a standing branch. If that has no review, the commit opens one atomically.
-     */
-    public <T> T proposing(Principal principal, Graph graph, String branch, Supplier<T> write) {
-        return new CommitCondition(
-                        graph.id(),
-                        tx -> {
-                            ReviewNotes.putProposed(
-                                    tx, graph.id(), branch, StoredReview.THIS_COMMIT);
-                            if (!ReviewStore.hasOpen(tx, graph.id(), branch, Branch.MAIN)) {
-                                var version =
-                                        new ReviewEvent.Version(
-                                                StoredReview.THIS_COMMIT, graph.head(Branch.MAIN));
-                                String id =
-                                        ReviewStore.createStanding(
-                                                tx,
-                                                events,
-                                                graph,
-                                                branch,
-                                                version,
-                                                core.environment().clock().instant());
-                                new ReviewAudit(core)
-                                        .changed(
-                                                tx,
-                                                principal,
-                                                ReviewResource.OPEN_REVIEW,
-                                                graph,
-                                                id);
-                            }
-                        })
-                .during(write);
+    /** Runs writes on this thread that ask for no review. */
+    public static <T> T withoutProposal(Supplier<T> writes) {
+        return ScopedValue.where(UNPROPOSED, true).call(writes::get);
+    }
+
+    /** Opens a review in the transaction of a commit to a standing branch, if that has none. */
+    void proposeCommit(CommitGuard commit, Transaction tx) {
+        if (UNPROPOSED.isBound()) {
+            return;
+        }
+        Graph graph = commit.graph();
+        String branch = commit.branch();
+        ReviewNotes.putProposed(tx, graph.id(), branch, StoredReview.THIS_COMMIT);
+        if (!ReviewStore.hasOpen(tx, graph.id(), branch, Branch.MAIN)) {
+            var version =
+                    new ReviewEvent.Version(StoredReview.THIS_COMMIT, graph.head(Branch.MAIN));
+            String id =
+                    ReviewStore.createStanding(
+                            tx,
+                            events,
+                            graph,
+                            branch,
+                            version,
+                            core.environment().clock().instant());
+            new ReviewAudit(core)
+                    .changed(tx, commit.principal(), ReviewResource.OPEN_REVIEW, graph, id);
+        }
     }
 
     /**
@@ -245,8 +243,8 @@ public final class StandingBranches {
             return new Proposal(Optional.empty(), Optional.empty(), List.of());
         }
         Optional<StoredReview> open = reviews.findOpen(graph, branch, Branch.MAIN);
-        var inbox = new Inbox(graph.id(), principal.actor());
-        List<Inbox.Item> requests =
+        var inbox = new FeedbackInbox(graph.id(), principal.actor());
+        List<FeedbackInbox.Item> requests =
                 reviews.read(inbox::items).stream()
                         .filter(item -> item.isRequest() && item.branch().equals(branch))
                         .toList();
@@ -398,7 +396,7 @@ public final class StandingBranches {
     /** The unanswered feedback that concerns a scope. */
     public List<Review.Event> notices(
             Principal agent, Graph graph, String branch, Optional<String> scope) {
-        var inbox = new Inbox(graph.id(), agent.actor());
+        var inbox = new FeedbackInbox(graph.id(), agent.actor());
         return reviews.read(now ->
                 inbox.view(
                         now,
@@ -422,7 +420,7 @@ public final class StandingBranches {
             Optional<String> scope,
             List<Review.Event> notices,
             boolean withRequests) {
-        var inbox = new Inbox(graph.id(), agent.actor());
+        var inbox = new FeedbackInbox(graph.id(), agent.actor());
         if (!notices.isEmpty()) {
             answer(
                     inbox,
@@ -438,7 +436,8 @@ public final class StandingBranches {
         }
     }
 
-    private void answer(Inbox inbox, List<Inbox.Item> items, Predicate<String> inScope) {
+    private void answer(
+            FeedbackInbox inbox, List<FeedbackInbox.Item> items, Predicate<String> inScope) {
         try {
             var _ =
                     items.isEmpty()

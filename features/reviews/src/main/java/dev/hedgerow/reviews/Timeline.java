@@ -181,8 +181,7 @@ record Timeline(GraphId graph, String review) {
                     .flatMap(row ->
                             new Timeline(graph, row.string(0))
                                     .find(now, (int) row.number(1)).stream())
-                    .flatMap(event -> event.lines().stream())
-                    .map(ReviewEvent.Line::text)
+                    .flatMap(event -> event.lines(_ -> true).stream())
                     .toList();
         }
     }

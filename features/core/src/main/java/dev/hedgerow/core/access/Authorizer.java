@@ -15,9 +15,11 @@ import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -41,6 +43,7 @@ public final class Authorizer {
     private final GraphSizes sizes;
     private final AuditLog audit;
     private final AccessTokens tokens;
+    private volatile BiConsumer<CommitGuard, Transaction> proposer = (_, _) -> {};
 
     /**
      * @param elsewhere the names of graphs in other cells, as far as this one knows them
@@ -58,6 +61,15 @@ public final class Authorizer {
         this.graphs = graphs;
         this.audit = audit;
         this.tokens = tokens;
+    }
+
+    /** Sets what proposes a commit to a standing branch for review, in the commit's transaction. */
+    public void onStandingCommit(BiConsumer<CommitGuard, Transaction> proposer) {
+        this.proposer = proposer;
+    }
+
+    BiConsumer<CommitGuard, Transaction> proposer() {
+        return proposer;
     }
 
     public AuditLog audit() {

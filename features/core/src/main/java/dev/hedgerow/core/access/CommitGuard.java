@@ -1,6 +1,7 @@
 package dev.hedgerow.core.access;
 
 import dev.hedgerow.core.catalog.GraphCreation;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
@@ -27,6 +28,9 @@ public record CommitGuard(
         return new CommitCondition(graph.id(), this::check).during(writes);
     }
 
+    /**
+     * Also proposes a commit to a standing branch, so only the transaction of a commit calls it.
+     */
     public void check(Transaction tx) {
         tokens.requireNotRevoked(tx.snapshot(), principal);
         Optional<Branch> found = graph.findBranch(tx.snapshot(), branch);
@@ -43,6 +47,10 @@ public record CommitGuard(
                     authorizer.checkStanding(
                             tx.snapshot(), principal, "write", graph.entry(), branch);
                 });
+        if (!branch.equals(Branch.MAIN)
+                && GraphSettings.standingFor(tx.snapshot(), graph.id(), branch).isPresent()) {
+            authorizer.proposer().accept(this, tx);
+        }
     }
 
     /**

@@ -63,7 +63,7 @@ public final class Baseline {
     private static final TypeRowCodec CODEC = new TypeRowCodec(Schema.BASELINE);
     private static final int MOVED_ROW_BYTES = 400;
 
-    private final Mappings mappings;
+    private final ImportMappings mappings;
     private final RowMapper rows;
     private final String name;
     private final boolean exists;
@@ -108,7 +108,7 @@ public final class Baseline {
         void accept(byte[] key, @Nullable Imported imported, byte @Nullable [] stored);
     }
 
-    Baseline(Mappings mappings, String name) {
+    Baseline(ImportMappings mappings, String name) {
         this.mappings = mappings;
         this.rows = mappings.rows;
         this.name = name;
@@ -212,7 +212,7 @@ public final class Baseline {
                     UnaryOperator<byte[]> converter =
                             converter(first.branch().schemaVersion(), number);
                     var tables = new HashMap<ByteBuffer, String>();
-                    try (var then = new Mappings(mappings.context, first.layers(), rows)) {
+                    try (var then = new ImportMappings(mappings.context, first.layers(), rows)) {
                         then.list().stream()
                                 .flatMap(dataset -> dataset.tables().stream())
                                 .filter(table ->

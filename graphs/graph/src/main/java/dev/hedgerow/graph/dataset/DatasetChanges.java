@@ -172,9 +172,9 @@ public final class DatasetChanges implements AutoCloseable {
                     ? "is deleted. Its next import is a first import, and its sync deletes nothing"
                     : "forgets the mapping of " + table;
         }
-        boolean isInitial = change.newValues().orElseThrow().containsKey(Mappings.INITIAL);
+        boolean isInitial = change.newValues().orElseThrow().containsKey(ImportMappings.INITIAL);
         var steps = new ArrayList<String>();
-        if (isInitial != change.oldValues().orElse(Map.of()).containsKey(Mappings.INITIAL)) {
+        if (isInitial != change.oldValues().orElse(Map.of()).containsKey(ImportMappings.INITIAL)) {
             steps.add(
                     isInitial
                             ? "takes ownership of all rows of the graph's first import, so a later sync deletes those that its files lack"

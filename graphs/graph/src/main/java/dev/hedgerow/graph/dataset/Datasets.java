@@ -35,7 +35,7 @@ public final class Datasets implements AutoCloseable {
     final GraphContext context;
     final BranchOverlay state;
     final RowMapper rows;
-    final Mappings mappings;
+    final ImportMappings mappings;
     private final Map<String, Baseline> baselines = new HashMap<>();
 
     /**
@@ -45,7 +45,7 @@ public final class Datasets implements AutoCloseable {
         this.context = context;
         this.state = state;
         this.rows = rows;
-        mappings = new Mappings(context, state, rows);
+        mappings = new ImportMappings(context, state, rows);
     }
 
     /** All datasets, ordered by name. */
@@ -76,7 +76,7 @@ public final class Datasets implements AutoCloseable {
             for (Entry entry : mappings.scan(Schema.DATASET, Tuple.of(dataset.name()))) {
                 Ref ref = GraphKeys.node(entry.key());
                 var values = new HashMap<>(rows.values(ref, entry.value()));
-                values.remove(Mappings.INITIAL);
+                values.remove(ImportMappings.INITIAL);
                 out.accept(ref, values);
             }
             Baseline baseline = baseline(dataset.name());

@@ -2790,6 +2790,16 @@ components:
         current: {type: string}
         password: {type: string}
       additionalProperties: false
+    ChangeQuote:
+      description: "A change as a review's timeline keeps it. Long values end in an ellipsis."
+      type: object
+      required: [label, nodes, fields, unlistedFields]
+      properties:
+        op: {type: string, enum: [insert, update, delete], description: "Absent for a group or a conflict"}
+        label: {type: string, description: "That of a row, the title of a group, the kind of a memory's entry, or the id of a conflict"}
+        nodes: {type: array, items: {$ref: "#/components/schemas/Caption"}, description: "The node, or the source and the target of a relationship; otherwise empty"}
+        fields: {type: array, items: {$ref: "#/components/schemas/ChangedField"}}
+        unlistedFields: {type: integer, description: "The number of further fields"}
     ChangeRelease:
       description: "A change of a release."
       type: object
@@ -4691,7 +4701,7 @@ components:
     ReviewEvent:
       description: "One entry of a review's timeline."
       type: object
-      required: [review, id, kind, actor, at, byReviewer, count, changes]
+      required: [review, id, kind, actor, at, byReviewer, count, changes, quotes]
       properties:
         review: {type: string}
         id: {type: integer, description: "Its position, from 1"}
@@ -4704,6 +4714,7 @@ components:
         change: {type: string, description: "The id of the row or group that a comment refers to"}
         count: {type: integer, description: "Of the rows or conflicts that it concerns"}
         changes: {type: array, items: {type: string}, description: "The first of them, an escaped line each; none after an erasure in the graph"}
+        quotes: {type: array, items: {$ref: "#/components/schemas/ChangeQuote"}, description: "The same changes as structured data"}
         related: {type: string, description: "The review that undoes this one; for `opened`, the one that this undoes"}
         redactedBy: {type: string, description: "Who has removed its text"}
     ReviewFeedback:

@@ -142,4 +142,27 @@ final class FeedbackTest extends MemoryFixture {
 
         assertThat(notices(robin)).contains("Empty");
     }
+
+    @Test
+    void cypherWriteToAStandingBranchReachesAReview() {
+        robin.overHttp().remember("A.");
+        ok(memory.read("1").merge());
+        String branch = memory.get("/reviews/1").get("from").asString();
+
+        for (String text : List.of("B.", "C.")) {
+            ok(
+                    server.post(
+                            "/v1/graphs/%s/query".formatted(memory.name()),
+                            Map.of(
+                                    "at",
+                                    branch,
+                                    "cypher",
+                                    "CREATE (:Fact {text: '%s'})".formatted(text))));
+        }
+
+        ok(memory.read("2").merge());
+        ok(memory.read("3").merge());
+
+        assertThat(memory.main()).containsExactlyInAnyOrder("A.", "B.", "C.");
+    }
 }

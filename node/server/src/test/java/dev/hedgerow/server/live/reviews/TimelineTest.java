@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -405,5 +406,52 @@ final class TimelineTest {
         assertThat(tool("reviews", Map.of())).contains("Wrong");
         assertThat(graph.review(agent, "agent/y").json().at("/earlier/text").asString())
                 .isEqualTo("Wrong");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void commentQuotesItsChangeAsData(boolean isTyped) {
+        open(isTyped, price(1, 2));
+        act(
+                "comments",
+                Map.of(
+                        "message",
+                        "Why?",
+                        "change",
+                        get("/reviews/1/changes").at("/changes/0/view/id")));
+
+        JsonNode quote = get("/reviews/1").at("/timeline/1/quotes/0");
+
+        assertThat(
+                        Stream.of(
+                                        "/op",
+                                        "/nodes/0/text",
+                                        "/fields/0/name",
+                                        "/fields/0/before",
+                                        "/fields/0/after")
+                                .map(path -> quote.at(path).asString()))
+                .containsExactly("update", "item number 1.", "price", "1", "2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"main", BRANCH})
+    void leaveOutIsDisabledAfterATypeIsRenamed(String branch) {
+        open(true, price(1, 2));
+        assertThat(get("/reviews/1").get("refusals").has("leaveOut")).isFalse();
+
+        done(
+                server,
+                graph.post(
+                        admin,
+                        "/schema/apply",
+                        Map.of(
+                                "on",
+                                branch,
+                                "schema",
+                                SCHEMA.replace(
+                                        "edge Needs: Item -> Item",
+                                        "edge Uses: Item -> Item @rename_from(\"Needs\")"))));
+
+        assertThat(get("/reviews/1").at("/refusals/leaveOut").asString()).contains("other types");
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * 'feedback' graph author review event  branch, whether it asks for an answer, unanswered scopes
  * </pre>
  */
-record Inbox(GraphId graph, String author) {
+record FeedbackInbox(GraphId graph, String author) {
     private static final Subspace SERVICE = new Subspace(20, "service");
     static final String ROWS = "feedback";
 
@@ -75,7 +75,7 @@ record Inbox(GraphId graph, String author) {
                         ITEMS_MAX,
                         Reader.Direction.ASCENDING)
                 .stream()
-                .map(Inbox::decode)
+                .map(FeedbackInbox::decode)
                 .toList();
     }
 

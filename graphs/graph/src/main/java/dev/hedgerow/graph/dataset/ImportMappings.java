@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The stored import mappings in one state of a branch, and its first import. Not thread-safe. */
-final class Mappings implements AutoCloseable {
+final class ImportMappings implements AutoCloseable {
     private static final int DATASETS_MAX = 100;
     private static final int MAPPINGS_BYTES_MAX = 4 << 20;
 
@@ -55,7 +55,7 @@ final class Mappings implements AutoCloseable {
     final RowMapper rows;
     private @Nullable BranchSnapshot initial;
 
-    Mappings(GraphContext context, BranchOverlay state, RowMapper rows) {
+    ImportMappings(GraphContext context, BranchOverlay state, RowMapper rows) {
         this.context = context;
         this.state = state;
         this.rows = rows;

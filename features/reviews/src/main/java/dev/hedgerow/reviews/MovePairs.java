@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * source or target, and neither has another such match. Relationships that share both ends are
  * paired first. The result does not depend on the order of the rows, and takes linear time.
  */
-final class MovedRelationships {
+final class MovePairs {
     /** The heap of one relationship's map entries. */
     private static final int ROW_BYTES = 400;
 
@@ -60,7 +60,7 @@ final class MovedRelationships {
     }
 
     /** Charges the current account. */
-    MovedRelationships(List<Row> rows) {
+    MovePairs(List<Row> rows) {
         List<Row> edges =
                 rows.stream().filter(row -> row.isEdge() && row.kind() != Kind.UPDATED).toList();
         Set<Bucket> types = edges.stream().map(Bucket::ofType).collect(Collectors.toSet());
