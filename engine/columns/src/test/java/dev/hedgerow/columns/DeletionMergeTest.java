@@ -92,7 +92,9 @@ final class DeletionMergeTest {
 
     private OpenStore create(String schema) {
         var limits =
-                isBulk ? new LoadRequest.Limits(folder, -1, 2_000) : LoadRequest.Limits.temporary();
+                isBulk
+                        ? new LoadRequest.Limits(folder, -1, 2_000, 2)
+                        : LoadRequest.Limits.temporary();
         var request = new CreateGraph("default", "g" + graphs++, schema, "g.pg", "ann");
         return new OpenStore(
                 store,

@@ -73,7 +73,7 @@ class OpenMergeTest {
                         "g" + graphs++,
                         rules,
                         isBulk
-                                ? new LoadRequest.Limits(folder, -1, 2_000)
+                                ? new LoadRequest.Limits(folder, -1, 2_000, 2)
                                 : LoadRequest.Limits.temporary());
         run(open, "main", base);
         open.graph().createBranch(CreateBranch.of("dev", "ann"));

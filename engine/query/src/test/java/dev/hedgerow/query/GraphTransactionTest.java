@@ -91,7 +91,7 @@ class GraphTransactionTest {
                     unreliable,
                     environment,
                     new LoadRequest.Limits(
-                            LoadRequest.Limits.temporary().folder(), 100_000, 1 << 20));
+                            LoadRequest.Limits.temporary().folder(), 100_000, 1 << 20, 2));
     private final Graph graph =
             graphs.create(new CreateGraph("default", "g", schema(""), "g.pg", "ann"));
     private final Queries queries = node();

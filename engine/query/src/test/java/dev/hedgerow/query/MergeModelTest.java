@@ -91,7 +91,7 @@ class MergeModelTest {
 
     private void play(boolean large) {
         var random = new Random(seed);
-        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
+        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000, 2);
         var options = StoreOptions.DEFAULT.withRetention(Duration.ZERO);
         int merged = 0;
         int refused = 0;

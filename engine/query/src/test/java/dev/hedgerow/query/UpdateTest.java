@@ -75,7 +75,7 @@ final class UpdateTest {
     @BeforeEach
     void open(@TempDir Path folder) {
         // more than 20,000 bytes of rows do not fit into one transaction
-        graphs = new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20));
+        graphs = new Graphs(store, environment, new LoadRequest.Limits(folder, 20_000, 1 << 20, 2));
         var operations = new Operations(store, environment);
         queries = new Queries(store, graphs, operations, QueryFixture.SETTINGS, environment);
         graph = graphs.create(new CreateGraph("default", "people", SCHEMA, "people.pg", "ann"));

@@ -430,7 +430,7 @@ public final class Graph {
 
     /** Hands the rows of deleted branches to garbage collection, also after a crash. */
     public void purgeDeletedBranches() {
-        BranchRetention.purge(graphContext.store(), id());
+        BranchRetention.purge(graphContext.store(), id(), graphContext.loads().bulkRows());
     }
 
     /** Previews a merge without resolutions, with its first changes and conflicts. */

@@ -165,11 +165,13 @@ public record LoadRequest(
      *     transaction; anything larger uses a bulk load
      * @param partBytes the size of a sort buffer; a load uses up to three at once, a merge up to
      *     five
+     * @param bulkRows from this many rows on, an update commits as a batch, new nodes of an open
+     *     graph skip the join, and a deleted branch gets range tombstones
      */
-    public record Limits(Path folder, long transactionBytes, int partBytes) {
+    public record Limits(Path folder, long transactionBytes, int partBytes, int bulkRows) {
         /** The default limits, with temporary files in the folder. */
         public static Limits in(Path folder) {
-            return new Limits(folder, 15L << 20, 32 << 20);
+            return new Limits(folder, 15L << 20, 32 << 20, 1_000);
         }
 
         /** Returns these limits, lowered if the heap is smaller than about a GiB. */
@@ -177,7 +179,8 @@ public record LoadRequest(
             return new Limits(
                     folder,
                     Math.min(transactionBytes, heapBytes / 64),
-                    (int) Math.min(partBytes, heapBytes / 32));
+                    (int) Math.min(partBytes, heapBytes / 32),
+                    bulkRows);
         }
 
         /** The default limits, with temporary files in the system's temporary folder. */

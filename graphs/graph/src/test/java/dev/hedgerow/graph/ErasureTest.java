@@ -65,7 +65,7 @@ final class ErasureTest {
                             store,
                             environment,
                             new LoadRequest.Limits(
-                                    folder, random.nextBoolean() ? -1 : 1 << 20, 2_000));
+                                    folder, random.nextBoolean() ? -1 : 1 << 20, 2_000, 2));
             graph = graphs.create(new CreateGraph("t", "g", SCHEMA, "g.pg", "ann"));
         }
 

@@ -81,7 +81,7 @@ class ExportTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void exportAndLoadRestoreEveryValue(boolean large) throws IOException {
-        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
+        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000, 2);
         try (var test = new TestGraph(StoreKind.MEMORY, folder.resolve("store"), SCHEMA, limits)) {
             for (int round = 0; round < 30; round++) {
                 test.commit(rows(test).toArray(Row[]::new));

@@ -40,7 +40,7 @@ class FeedTest {
     @EveryStore
     void G8_pageOfALargeCommitReadsOnlyItsOwnRows(StoreKind kind) {
         for (long transactionBytes : List.of(-1L, 15L << 20)) {
-            var limits = new LoadRequest.Limits(folder, transactionBytes, 1 << 20);
+            var limits = new LoadRequest.Limits(folder, transactionBytes, 1 << 20, 2);
             Path store = folder.resolve("store" + transactionBytes);
             try (var test = new TestGraph(kind, store, TestGraph.PEOPLE, limits)) {
                 Position at = head(test);

@@ -32,7 +32,7 @@ final class ImportMergeTest {
 
     private TestGraph inBulk(StoreKind kind) {
         return new TestGraph(
-                kind, folder, TestGraph.PEOPLE, new LoadRequest.Limits(folder, -1, 64 << 10));
+                kind, folder, TestGraph.PEOPLE, new LoadRequest.Limits(folder, -1, 64 << 10, 2));
     }
 
     private static ImportRequest.Outcome sync(

@@ -63,7 +63,7 @@ class ImportedFilesTest {
 
     private static Map<String, Long> loaded(Path place, Proposal proposal, String context) {
         String schema = Schemas.print(proposal.schema());
-        var limits = new LoadRequest.Limits(place, 15 << 20, 2_000);
+        var limits = new LoadRequest.Limits(place, 15 << 20, 2_000, 2);
         List<RowSource> rows = proposal.rows().get();
         try (var test = new TestGraph(StoreKind.MEMORY, place.resolve("store"), schema, limits)) {
             WriteOutcome outcome = test.graph.load(LoadRequest.of("main", rows, "ann"));

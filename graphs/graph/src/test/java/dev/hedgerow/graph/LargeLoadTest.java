@@ -87,7 +87,7 @@ class LargeLoadTest {
      */
     private TestGraph large(StoreKind kind) {
         Path store = folder.resolve("large");
-        return new TestGraph(kind, store, SCHEMA, new LoadRequest.Limits(folder, -1, 2_000));
+        return new TestGraph(kind, store, SCHEMA, new LoadRequest.Limits(folder, -1, 2_000, 2));
     }
 
     private TestGraph small(StoreKind kind) {

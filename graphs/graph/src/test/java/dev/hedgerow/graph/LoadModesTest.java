@@ -50,8 +50,8 @@ class LoadModesTest {
     private TestGraph graph(boolean large) {
         LoadRequest.Limits limits =
                 large
-                        ? new LoadRequest.Limits(folder, -1, 2_000)
-                        : new LoadRequest.Limits(folder, 15 << 20, 2_000);
+                        ? new LoadRequest.Limits(folder, -1, 2_000, 2)
+                        : new LoadRequest.Limits(folder, 15 << 20, 2_000, 2);
         return new TestGraph(StoreKind.MEMORY, folder.resolve("store"), SCHEMA, limits);
     }
 
@@ -308,7 +308,7 @@ class LoadModesTest {
     void syncLeavesExactlyTheRowsOfTheLoad(StoreKind kind) {
         long seed = Seeds.next();
         var random = new Random(seed);
-        var limits = new LoadRequest.Limits(folder, -1, 2_000);
+        var limits = new LoadRequest.Limits(folder, -1, 2_000, 2);
         try (var test = new TestGraph(kind, folder.resolve("store"), SCHEMA, limits)) {
             people(test);
             test.graph.createBranch(CreateBranch.of("dev", "ann"));

@@ -64,7 +64,7 @@ class MergeEquivalenceTest {
         int plays = kind == StoreKind.MEMORY ? 60 : 3;
         // repeated until all outcomes have occurred often
         for (int play = 0; play < plays && !(play >= 8 && isVaried()); play++) {
-            var limits = new LoadRequest.Limits(folder, -1, 1_000);
+            var limits = new LoadRequest.Limits(folder, -1, 1_000, 2);
             try (var large = new TestGraph(kind, folder.resolve("large" + play), SCHEMA, limits);
                     var small = new TestGraph(kind, folder.resolve("small" + play), SCHEMA)) {
                 new GraphPair(large, small, random, "seed %d play %d".formatted(seed, play)).run();

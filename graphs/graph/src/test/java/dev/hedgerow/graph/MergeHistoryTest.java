@@ -41,7 +41,7 @@ class MergeHistoryTest {
 
     @BeforeEach
     void open() {
-        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
+        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000, 2);
         test = new TestGraph(StoreKind.MEMORY, folder, PERSON.formatted("") + KNOWS, limits);
         test.commit(test.person("ann", "age", 1), test.person("bob"), test.person("cid"));
         test.commit(test.knows("ann", "bob"), test.knows("cid", "ann"), test.knows("ann", "ann"));

@@ -21,7 +21,9 @@ class RevertTest {
                 StoreKind.MEMORY,
                 folder,
                 TestGraph.PEOPLE,
-                large ? new LoadRequest.Limits(folder, -1, 2_000) : LoadRequest.Limits.temporary());
+                large
+                        ? new LoadRequest.Limits(folder, -1, 2_000, 2)
+                        : LoadRequest.Limits.temporary());
     }
 
     private static MergeRequest request(Source source, CommitTimestamp commit, String branch) {

@@ -47,7 +47,7 @@ class RevertToTest {
                 kind,
                 folder.resolve("large"),
                 TestGraph.PEOPLE,
-                new LoadRequest.Limits(folder, -1, 2_000));
+                new LoadRequest.Limits(folder, -1, 2_000, 2));
     }
 
     private static MergeRequest.RevertTo to(String branch, CommitTimestamp commit) {

@@ -78,7 +78,7 @@ class SchemaInvariantsTest {
     @ValueSource(booleans = {false, true})
     void everyCommitSatisfiesItsSchema(boolean large) {
         for (int play = 0; play < Scale.of(100, 10); play++) {
-            var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
+            var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000, 2);
             try (var test =
                     new TestGraph(
                             StoreKind.MEMORY, folder, text(new int[CHOICES.size()]), limits)) {

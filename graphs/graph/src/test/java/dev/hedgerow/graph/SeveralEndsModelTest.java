@@ -229,7 +229,7 @@ class SeveralEndsModelTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void writesLoadsMergesAndRestoresAgreeWithTheModel(boolean large) {
-        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
+        var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000, 2);
         for (int play = 0; play < Scale.of(100, 10); play++) {
             try (var test =
                     new TestGraph(StoreKind.MEMORY, folder.resolve("g" + play), SCHEMA, limits)) {

@@ -57,7 +57,7 @@ final class TableLoadAccountTest {
                         StoreKind.MEMORY,
                         folder,
                         Schemas.OPEN,
-                        new LoadRequest.Limits(folder, -1, 64 << 10));
+                        new LoadRequest.Limits(folder, -1, 64 << 10, 2));
         var _ = loadNodes(NODES);
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Writes that are applied atomically and in order. */
 public final class Batch {
-    /** The change of one key. */
+    /** The change of one key, or of the range that begins with it. */
     public sealed interface Write {
         byte[] key();
     }
@@ -15,6 +15,9 @@ public final class Batch {
 
     /** The deletion of a key, which may not exist. */
     public record Delete(byte[] key) implements Write {}
+
+    /** The deletion of all keys from one up to, but without, {@code end}. */
+    public record DeleteRange(byte[] key, byte[] end) implements Write {}
 
     private final List<Write> writes = new ArrayList<>();
 

@@ -37,6 +37,7 @@ import dev.hedgerow.store.replica.StoredPosition;
 import dev.hedgerow.store.transfer.ReplicaTransfers;
 import dev.hedgerow.store.version.PinnedTimestamps;
 import dev.hedgerow.store.version.RangeAt;
+import dev.hedgerow.store.version.VersionScan;
 import dev.hedgerow.store.version.VersionedReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +50,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Slice;
 
 /** The store on one node: transactions through a coordinator, and reads of this node's replica. */
 final class ReplicaStore implements Store {
@@ -357,8 +359,21 @@ final class ReplicaStore implements Store {
     public Checksum checksum(CommitTimestamp at) {
         var crc = new CRC32C();
         long rows = 0;
-        try (Snapshot then = snapshot(at);
-                EntryBatches batches = then.blocks(IdempotencyTokens.otherKeys(), CHECKSUM_BYTES)) {
+        KeyRange keys = IdempotencyTokens.otherKeys();
+        try (Snapshot then = snapshot(at)) {
+            // The read waits until all Raft groups have reached the timestamp.
+            var _ = then.scan(keys, 1, Reader.Direction.ASCENDING);
+            // Replicas remove the keys below a range tombstone at different times.
+            for (KeyRange part : new VersionScan(storage, replica.loads()).uncovered(keys, at)) {
+                rows += addRows(then, part, crc);
+            }
+        }
+        return new Checksum(rows, crc.getValue());
+    }
+
+    private static long addRows(Snapshot snapshot, KeyRange keys, CRC32C crc) {
+        long rows = 0;
+        try (EntryBatches batches = snapshot.blocks(keys, CHECKSUM_BYTES)) {
             for (EntryBatch batch = batches.next(); batch.size() > 0; batch = batches.next()) {
                 for (int i = 0; i < batch.size(); i++) {
                     crc.update(batch.bytes(), batch.key(i), batch.keyEnd(i) - batch.key(i));
@@ -367,7 +382,7 @@ final class ReplicaStore implements Store {
                 rows += batch.size();
             }
         }
-        return new Checksum(rows, crc.getValue());
+        return rows;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Backups.Backup;
+import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.version.DiscardFilter;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.Scopes;
@@ -398,7 +399,12 @@ public interface Store extends AutoCloseable {
 
         /** Whether this version is a tombstone that discards all versions of its key. */
         public boolean keepsNothing() {
-            return keptUpTo.equals(CommitTimestamp.ZERO);
+            return keptUpTo.equals(CommitTimestamp.ZERO) || isRangeTombstone();
+        }
+
+        /** Whether {@link Transaction#discardBelow} has written this version. */
+        public boolean isRangeTombstone() {
+            return keptUpTo.equals(StorageFormat.RANGE_TOMBSTONE);
         }
 
         /**

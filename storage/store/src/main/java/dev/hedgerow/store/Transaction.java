@@ -2,6 +2,7 @@ package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.store.log.StorageFormat;
 import java.nio.ByteBuffer;
 
 /**
@@ -53,6 +54,17 @@ public interface Transaction extends Reader {
      * @param keptUpTo ZERO to discard all versions
      */
     void discard(Key key, CommitTimestamp keptUpTo);
+
+    /**
+     * Writes a range tombstone, which discards all versions of the keys that extend a prefix. Each
+     * replica removes them together, once it has no older snapshot of all keys.
+     *
+     * <p>Reads do not look for range tombstones, and can find the keys until then. So the caller
+     * must have made them unreachable, and must never write them again.
+     */
+    default void discardBelow(Key prefix) {
+        discard(prefix, StorageFormat.RANGE_TOMBSTONE);
+    }
 
     /** Deletes all entries of the range. The range counts as read. */
     void deleteRange(KeyRange range);

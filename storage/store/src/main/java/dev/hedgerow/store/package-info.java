@@ -51,6 +51,7 @@
  * 00 'group/N/intent/' [key of the record]            a prepared transaction   until it is resolved
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  01 value, or 00 for a deletion
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  00 [8 B stamp]: discards the versions after it
+ * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  00 [8 B 1]: discards all keys that extend the tuple
  * 01 [4 B subspace][tuple] 00 01 [8 B ~load's stamp]  02 value, or 03 for a deletion, of a load
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  05 value, or 06, then [8 B load's stamp]: imported
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  07 (08 in a load) and a {@code Delta}

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +43,8 @@ public final class MemoryDisk extends DiskFaults {
      * The number of the batch that has created a key. As in RocksDB, a cursor does not see later
      * keys.
      */
-    private final Map<byte[], Long> created = new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
+    private final NavigableMap<byte[], Long> created =
+            new ConcurrentSkipListMap<>(Arrays::compareUnsigned);
 
     private final AtomicLong batches = new AtomicLong();
     private final List<Batch> unsynced = new ArrayList<>();
@@ -133,7 +135,9 @@ public final class MemoryDisk extends DiskFaults {
     private void number(Batch batch) {
         long number = batches.incrementAndGet();
         for (var write : batch.writes()) {
-            if (write instanceof Batch.Delete) {
+            if (write instanceof Batch.DeleteRange(byte[] key, byte[] end)) {
+                created.subMap(key, end).clear();
+            } else if (write instanceof Batch.Delete) {
                 created.remove(write.key());
             } else if (!live.containsKey(write.key())) {
                 created.put(write.key(), number);
@@ -141,11 +145,14 @@ public final class MemoryDisk extends DiskFaults {
         }
     }
 
-    private static void apply(Batch batch, Map<byte[], byte[]> to) {
+    private static void apply(Batch batch, NavigableMap<byte[], byte[]> to) {
         for (var write : batch.writes()) {
             switch (write) {
                 case Batch.Put(byte[] key, byte[] value) -> to.put(key, value);
                 case Batch.Delete(byte[] key) -> to.remove(key);
+                // A concurrent scan must not find the later keys without the first.
+                case Batch.DeleteRange(byte[] key, byte[] end) ->
+                        to.subMap(key, true, end, false).descendingKeySet().forEach(to::remove);
             }
         }
     }

@@ -114,11 +114,11 @@ public final class BranchRetention {
     }
 
     /** Drops the queued branches, and frees their space. Can be repeated, and run concurrently. */
-    public static void purge(Store store, GraphId graph) {
+    public static void purge(Store store, GraphId graph, int bulkRows) {
         while (store.transact(tx -> resume(tx, graph))) {
             // The last fork of a long chain drops all of it.
         }
-        DroppedBranches.purge(store, graph);
+        DroppedBranches.purge(store, graph, bulkRows);
     }
 
     /** Continues with the queue of {@link #release}. Returns false if it was empty. */

@@ -13,10 +13,12 @@ import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 
 /**
  * Frees the space of the branches that {@link BranchRetention} has dropped (decision 0115).
@@ -48,7 +50,7 @@ final class DroppedBranches {
     }
 
     /** Works off the queue in small transactions. Can be repeated, and run concurrently. */
-    static void purge(Store store, GraphId graph) {
+    static void purge(Store store, GraphId graph, int bulkRows) {
 
         for (List<Entry> queue = queue(store, graph);
                 !queue.isEmpty();
@@ -59,7 +61,13 @@ final class DroppedBranches {
                 while (store.transact(tx -> new HeldBases(tx, graph).purge(number(dropped)))) {
                     // A branch can have merged thousands of others.
                 }
-                discard(store, graph, number(dropped), keptUpTo(dropped), batch);
+                var space = new BranchKeys(graph, number(dropped));
+                for (KeyRange rest :
+                        keptUpTo(dropped).equals(CommitTimestamp.ZERO)
+                                ? discardRanges(store, space, bulkRows)
+                                : List.of(space.all())) {
+                    discard(store, graph, space, rest, keptUpTo(dropped), batch);
+                }
                 queueHeld(store, graph, number(dropped), keptUpTo(dropped));
             }
             List<Entry> done = queue;
@@ -96,9 +104,8 @@ final class DroppedBranches {
         }
     }
 
-    /** A row without a timestamp is from a build that kept all versions. */
     private static CommitTimestamp keptUpTo(Entry row) {
-        return row.tuple().size() == 0 ? CommitTimestamp.MAX : row.tuple().stamp(0);
+        return row.tuple().stamp(0);
     }
 
     private static void queueHeld(
@@ -126,22 +133,61 @@ final class DroppedBranches {
         return true;
     }
 
+    /**
+     * Covers the rows and index entries of a large branch with range tombstones, and returns its
+     * other keys. A small branch gets none, because many of them slow RocksDB's reads down.
+     */
+    private static List<KeyRange> discardRanges(Store store, BranchKeys space, int bulkRows) {
+        if (StreamSupport.stream(
+                                store.versions()
+                                        .scan(space.all(), CommitTimestamp.MAX)
+                                        .spliterator(),
+                                false)
+                        .limit(bulkRows)
+                        .count()
+                < bulkRows) {
+            return List.of(space.all());
+        }
+        List<Key> prefixes =
+                space.bulkPrefixes().stream()
+                        .filter(prefix ->
+                                store.versions()
+                                        .scan(KeyRange.below(prefix), CommitTimestamp.MAX)
+                                        .iterator()
+                                        .hasNext())
+                        .toList();
+        store.transact(tx -> {
+            prefixes.forEach(tx::discardBelow);
+            return prefixes;
+        });
+        var others = new ArrayList<KeyRange>();
+        KeyRange rest = space.all();
+        for (Key prefix : prefixes) {
+            others.add(rest.before(prefix));
+            rest = rest.startingAt(KeyRange.below(prefix).to());
+        }
+        others.add(rest);
+        return others;
+    }
+
     /** It scans versions, because keys that are deleted already can have some to discard. */
     private static void discard(
             Store store,
             GraphId graph,
-            long branch,
+            BranchKeys space,
+            KeyRange keys,
             CommitTimestamp keptUpTo,
             Map<Key, CommitTimestamp> batch) {
-        var space = new BranchKeys(graph, branch);
+
         KeyRange log = space.log();
         Key previous = null;
-        for (Store.Version each : store.versions().scan(space.all(), CommitTimestamp.MAX)) {
+        for (Store.Version each : store.versions().scan(keys, CommitTimestamp.MAX)) {
             if (each.key().equals(previous)) {
                 continue;
             }
             previous = each.key();
-            if (each.value().isPresent() || each.keptUpTo().isAfter(keptUpTo)) {
+            if (!each.keepsNothing()
+                    && (each.value().isPresent() || each.keptUpTo().isAfter(keptUpTo))) {
                 batch.put(each.key(), keptUpTo);
                 if (log.contains(each.key())) {
                     batch.put(

@@ -11,6 +11,7 @@ import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds the store keys of one branch. The package page lists them. */
 public final class BranchKeys {
@@ -274,6 +275,15 @@ public final class BranchKeys {
     /** The key ranges that contain rows: nodes, edges in both directions, and unique entries. */
     public List<KeyRange> rows() {
         return List.of(range("n"), range("e"), range("i"), range("u"));
+    }
+
+    /**
+     * The prefixes of the keys that grow with the rows, and that nothing reads without the branch.
+     */
+    public List<Key> bulkPrefixes() {
+        return Stream.of("e", "i", "k", "n", "u", "x")
+                .map(kind -> prefix.with(Tuple.of(kind)))
+                .toList();
     }
 
     public KeyRange all() {

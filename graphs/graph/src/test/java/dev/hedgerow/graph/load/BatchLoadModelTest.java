@@ -326,7 +326,7 @@ class BatchLoadModelTest {
                 StoreKind.MEMORY,
                 folder,
                 schema,
-                new LoadRequest.Limits(folder, transactionBytes, 2_000));
+                new LoadRequest.Limits(folder, transactionBytes, 2_000, 2));
     }
 
     /** Returns 1 if the files were committed. */

@@ -50,7 +50,7 @@ class LargeMergeTest {
     @TempDir private Path folder;
 
     private TestGraph branched(StoreKind kind) {
-        var limits = new LoadRequest.Limits(folder, -1, 2_000);
+        var limits = new LoadRequest.Limits(folder, -1, 2_000, 2);
         var test = new TestGraph(kind, folder.resolve("large"), TestGraph.PEOPLE, limits);
         test.commit(
                 test.person("ann", "age", 40, "city", "Ulm"),

@@ -45,6 +45,10 @@ final class VersionPruner {
      */
     boolean sweep(RetainedVersions retainedVersions, boolean all, int max) {
         byte[] first = at.key();
+        if (StorageFormat.isRangeTombstone(at)) {
+            sweepRange(first);
+            return true;
+        }
         if (!all) {
             skipAbove(first, retainedVersions.horizon());
         }
@@ -86,6 +90,16 @@ final class VersionPruner {
         // a tombstone without older versions hides nothing
         deletions.forEach(garbage::delete);
         return true;
+    }
+
+    private void sweepRange(byte[] tombstone) {
+        Batch.DeleteRange covered = StorageFormat.coveredBy(tombstone);
+        if (releasesDiscarded.test(StorageFormat.stamp(tombstone))) {
+            garbage.add(covered);
+        } else {
+            pinned++;
+        }
+        at.seek(covered.end());
     }
 
     /** Whether the version at the cursor is a tombstone whose discarded versions can go now. */

@@ -1,9 +1,11 @@
 package dev.hedgerow.store.log;
 
 import dev.hedgerow.consensus.RaftGroups;
+import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -62,6 +64,9 @@ public final class StorageFormat {
 
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+    /** In place of {@link #keptUpTo}, marks a range tombstone. No commit is that old. */
+    public static final CommitTimestamp RANGE_TOMBSTONE = new CommitTimestamp(1);
 
     private StorageFormat() {}
 
@@ -303,5 +308,16 @@ public final class StorageFormat {
 
     public static boolean sameKey(byte[] stored, byte[] other) {
         return Arrays.equals(stored, 0, keyEnd(stored), other, 0, keyEnd(other));
+    }
+
+    /** Whether the version at the cursor discards the keys that extend its key. */
+    public static boolean isRangeTombstone(Storage.Cursor at) {
+        return isDeleted(at.valueHead()) && keptUpTo(at.value()).equals(RANGE_TOMBSTONE);
+    }
+
+    /** Removes a range tombstone, which must never go without the keys that it covers. */
+    public static Batch.DeleteRange coveredBy(byte[] tombstone) {
+        return new Batch.DeleteRange(
+                beforeOwnVersions(tombstone), atBound(KeyRange.below(key(tombstone)).to().bytes()));
     }
 }

@@ -281,6 +281,7 @@ public final class RocksStorage implements Storage {
                 switch (write) {
                     case Batch.Put(byte[] key, byte[] value) -> writes.put(key, value);
                     case Batch.Delete(byte[] key) -> writes.delete(key);
+                    case Batch.DeleteRange(byte[] key, byte[] end) -> writes.deleteRange(key, end);
                 }
             }
             rocks.write(writing, writes);

@@ -88,7 +88,8 @@ public final class DeltaWriter {
     }
 
     private static boolean isVersion(Batch.Write write) {
-        return StorageFormat.isData(write.key())
+        return !(write instanceof Batch.DeleteRange)
+                && StorageFormat.isData(write.key())
                 && StorageFormat.subspace(write.key()) >= FIRST_SUBSPACE;
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.version;
 
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store.Version;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Rejects the versions that a tombstone has discarded. Those of a key come newest first. */
 public final class DiscardFilter implements Predicate<Version> {
     private @Nullable Version newest;
+    private @Nullable KeyRange covered;
 
     private DiscardFilter() {}
 
@@ -20,6 +22,12 @@ public final class DiscardFilter implements Predicate<Version> {
 
     @Override
     public boolean test(Version version) {
+        if (covered != null && covered.contains(version.key())) {
+            return false;
+        }
+        if (version.isRangeTombstone()) {
+            covered = KeyRange.below(version.key());
+        }
         if (newest == null || !newest.key().equals(version.key())) {
             newest = version;
             return true;

@@ -80,7 +80,10 @@ public sealed interface VersionEdit {
                     at.valid() && StorageFormat.sameKey(at.key(), newest);
                     at.next()) {
                 if (VersionScan.isCommitted(at, loads, upTo)) {
-                    batch.delete(at.key());
+                    batch.add(
+                            StorageFormat.isRangeTombstone(at)
+                                    ? StorageFormat.coveredBy(at.key())
+                                    : new Batch.Delete(at.key()));
                 }
             }
         }

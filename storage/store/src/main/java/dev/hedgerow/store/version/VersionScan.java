@@ -9,8 +9,11 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +39,7 @@ public final class VersionScan {
         long history = 0;
         long versions = 0;
         byte[] previous = null;
+        byte[] discardedUpTo = NO_ROOM;
         try (var at = storage.sequentialCursor()) {
             for (seek(at, keys); isInside(at, keys); at.next()) {
                 byte[] here = at.key();
@@ -48,7 +52,12 @@ public final class VersionScan {
                 }
                 long bytes = (long) here.length + at.value(NO_ROOM, 0);
                 boolean isNewest = previous == null || !StorageFormat.sameKey(here, previous);
-                if (isNewest && !StorageFormat.isDeleted(kind)) {
+                if (StorageFormat.isRangeTombstone(at)) {
+                    discardedUpTo = StorageFormat.coveredBy(here).end();
+                }
+                if (isNewest
+                        && !StorageFormat.isDeleted(kind)
+                        && Arrays.compareUnsigned(here, discardedUpTo) > 0) {
                     // a delta counts as its value, at the expense of its base
                     long whole =
                             StorageFormat.isDelta(kind)
@@ -63,6 +72,26 @@ public final class VersionScan {
             }
         }
         return new Store.Usage(state, Math.max(0, history));
+    }
+
+    /** The parts of a range that no range tombstone up to a timestamp covers, in key order. */
+    public List<KeyRange> uncovered(KeyRange keys, CommitTimestamp upTo) {
+        var parts = new ArrayList<KeyRange>();
+        KeyRange rest = keys;
+        try (var at = storage.sequentialCursor()) {
+            for (seek(at, keys); isInside(at, keys); ) {
+                if (StorageFormat.isRangeTombstone(at) && isCommitted(at, loads, upTo)) {
+                    Key prefix = StorageFormat.key(at.key());
+                    parts.add(rest.before(prefix));
+                    rest = rest.startingAt(KeyRange.below(prefix).to());
+                    seek(at, rest);
+                } else {
+                    at.next();
+                }
+            }
+        }
+        parts.add(rest);
+        return parts;
     }
 
     /** See {@link Store.Versions#scan}. */

@@ -90,4 +90,66 @@ final class DiscardTest {
             assertThat(collected(store)).isEmpty();
         }
     }
+
+    @EveryStore
+    void rangeTombstoneTakesOnlyItsKeysAfterOlderSnapshotsEnd(StoreKind kind) {
+        try (var place = kind.place();
+                Store store = place.open()) {
+            store.transact(tx -> {
+                Store.Scope.create(tx, ALL);
+                tx.put(SPACE.key("kex", 1), Tuple.of("before"));
+                tx.put(SPACE.key("key", 1), Tuple.of("a"));
+                tx.put(SPACE.key("key", 2, "x"), Tuple.of("b"));
+                tx.put(SPACE.key("key\0", 1), Tuple.of("after"));
+                return ALL;
+            });
+            long state = store.versions().usage(ALL).state();
+            Store.Snapshot later;
+            try (var earlier = store.snapshot()) {
+                store.transact(tx -> {
+                    tx.discardBelow(KEY);
+                    return ALL;
+                });
+                later = store.snapshot();
+
+                assertThat(collected(store))
+                        .containsExactly("before", "deleted", "a", "b", "after");
+                assertThat(earlier.stream(ALL)).hasSize(4);
+                assertThat(store.versions().usage(ALL).state()).isLessThan(state);
+                assertThat(
+                                texts(
+                                        Store.Version.withoutDiscarded(
+                                                store.versions().scan(ALL, CommitTimestamp.MAX))))
+                        .containsExactly("before", "deleted", "after");
+            }
+            try (later) {
+                Store.Checksum uncollected = store.checksum(later.stamp());
+
+                assertThat(collected(store)).containsExactly("before", "after");
+                assertThat(store.checksum(later.stamp())).isEqualTo(uncollected);
+            }
+        }
+    }
+
+    @EveryStore
+    void erasedRangeTombstoneRevivesNothing(StoreKind kind) {
+        try (var place = kind.place();
+                Store store = place.open()) {
+            store.transact(tx -> {
+                tx.put(SPACE.key("key", 1), Tuple.of("a"));
+                return ALL;
+            });
+            store.transact(tx -> {
+                tx.discardBelow(KEY);
+                return ALL;
+            });
+
+            store.transact(tx -> {
+                tx.erase(KEY, tx.stamp());
+                return ALL;
+            });
+
+            assertThat(collected(store)).isEmpty();
+        }
+    }
 }

@@ -56,7 +56,7 @@ final class GraphWorkload implements Workload {
 
     private static LoadRequest.Limits loads(long transactionBytes) {
         return new LoadRequest.Limits(
-                LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
+                LoadRequest.Limits.temporary().folder(), transactionBytes, 500, 2);
     }
 
     @Override

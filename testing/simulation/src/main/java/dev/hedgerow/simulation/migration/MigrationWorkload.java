@@ -84,7 +84,8 @@ final class MigrationWorkload implements Workload {
                 new LoadRequest.Limits(
                         LoadRequest.Limits.temporary().folder(),
                         random.nextInt(3) == 0 ? -1 : 1_000_000,
-                        60);
+                        60,
+                        2);
     }
 
     @Override

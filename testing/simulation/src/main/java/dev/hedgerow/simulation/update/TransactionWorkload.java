@@ -38,7 +38,8 @@ final class TransactionWorkload implements Workload {
                 new LoadRequest.Limits(
                         LoadRequest.Limits.temporary().folder(),
                         random.nextInt(6) == 0 ? -1 : 1_000_000,
-                        500);
+                        500,
+                        2);
         clients = random.nextInt(2, 6);
         hasSecondNode = random.nextBoolean();
     }

@@ -63,7 +63,7 @@ final class UpdateWorkload implements Workload {
         int transactionBytes = world.random().nextInt(4) == 0 ? -1 : 1_000_000;
         loads =
                 new LoadRequest.Limits(
-                        LoadRequest.Limits.temporary().folder(), transactionBytes, 500);
+                        LoadRequest.Limits.temporary().folder(), transactionBytes, 500, 2);
         int count = world.random().nextInt(2, 5);
         for (int client = 0; client < count; client++) {
             clients.add(new UpdateClient(history, world.random()));
