@@ -1,6 +1,7 @@
 package dev.hedgerow.memory;
 
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit.Difference;
@@ -13,7 +14,6 @@ import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.reviews.StandingBranches;
 import dev.hedgerow.schema.OpenRow;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +64,7 @@ record MainMerge(MemoryBranch memory) {
         MergeRequest request =
                 merge.inCommit(core.authorizer().guard(principal, graph, merge.into()).ofMerge());
         MergeOutcome outcome =
-                StandingBranches.withoutProposal(() ->
+                CommitGuard.withoutProposal(() ->
                         core.engine()
                                 .merge(
                                         principal.origin(),

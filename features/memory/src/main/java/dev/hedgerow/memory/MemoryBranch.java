@@ -3,6 +3,7 @@ package dev.hedgerow.memory;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.access.Authorizer;
+import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Permissions;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -18,7 +19,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.reviews.StandingBranches;
 import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
@@ -156,7 +156,7 @@ record MemoryBranch(Core core, Principal principal, Graph graph, String name, bo
                 MemorySchema.missing(schema, core.queries().hasModel(Optional.empty()));
         if (!missing.isEmpty()) {
             var _ =
-                    StandingBranches.withoutProposal(() -> {
+                    CommitGuard.withoutProposal(() -> {
                         core.cypher()
                                 .declare(
                                         principal,

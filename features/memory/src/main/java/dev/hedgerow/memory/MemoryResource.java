@@ -6,6 +6,7 @@ import dev.hedgerow.api.MemoryEndpoints;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.access.CommitGuard;
 import dev.hedgerow.core.access.Privilege;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.change.ChangedRow;
@@ -137,7 +138,7 @@ record MemoryResource(Core core, StandingBranches standing) {
                         write.run(
                                 new MemoryWrite.Attempt(
                                         MemoryView.ofHead(memory, scope), unmerged, commit));
-        MemoryWrite.Result result = isReviewed ? run.get() : StandingBranches.withoutProposal(run);
+        MemoryWrite.Result result = isReviewed ? run.get() : CommitGuard.withoutProposal(run);
         List<Review.Event> notices = notices(memory, scope);
         standing.acknowledge(memory.principal(), memory.graph(), scope, notices, false);
         Optional<Memory.Proposal> proposal = Optional.empty();

@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -381,8 +382,18 @@ final class MergeResource {
             Graph graph,
             MergeRequest request,
             MergeRequest.Progress progress) {
-        return core.engine()
-                .merge(principal.origin(), principal.account(), graph, request, progress);
+        Supplier<MergeOutcome> merge =
+                () ->
+                        core.engine()
+                                .merge(
+                                        principal.origin(),
+                                        principal.account(),
+                                        graph,
+                                        request,
+                                        progress);
+        return request.source() == Source.BRANCH && request.from().equals(Branch.MAIN)
+                ? CommitGuard.withoutProposal(merge)
+                : merge.get();
     }
 
     private Reply mergeReview(Call call, MergeReviewRequest request) {

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -119,8 +118,6 @@ public final class StandingBranches {
     /** Of the reviews that one call offers to a rule. */
     private static final int SUCCESSORS_MAX = 3;
 
-    private static final ScopedValue<Boolean> UNPROPOSED = ScopedValue.newInstance();
-
     private final Core core;
     private final Events events;
     private final ReviewResource reviews;
@@ -185,16 +182,9 @@ public final class StandingBranches {
                 .isPresent();
     }
 
-    /** Runs writes on this thread that ask for no review. */
-    public static <T> T withoutProposal(Supplier<T> writes) {
-        return ScopedValue.where(UNPROPOSED, true).call(writes::get);
-    }
-
     /** Opens a review in the transaction of a commit to a standing branch, if that has none. */
     void proposeCommit(CommitGuard commit, Transaction tx) {
-        if (UNPROPOSED.isBound()) {
-            return;
-        }
+
         Graph graph = commit.graph();
         String branch = commit.branch();
         ReviewNotes.putProposed(tx, graph.id(), branch, StoredReview.THIS_COMMIT);

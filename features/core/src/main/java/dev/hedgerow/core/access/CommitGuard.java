@@ -23,6 +23,13 @@ public record CommitGuard(
         Principal principal,
         Graph graph,
         String branch) {
+    private static final ScopedValue<Boolean> UNPROPOSED = ScopedValue.newInstance();
+
+    /** Runs writes to a standing branch that ask for no review. */
+    public static <T> T withoutProposal(Supplier<T> writes) {
+        return ScopedValue.where(UNPROPOSED, true).call(writes::get);
+    }
+
     /** Runs writes on this thread. */
     public <T> T around(Supplier<T> writes) {
         return new CommitCondition(graph.id(), this::check).during(writes);
@@ -48,6 +55,7 @@ public record CommitGuard(
                             tx.snapshot(), principal, "write", graph.entry(), branch);
                 });
         if (!branch.equals(Branch.MAIN)
+                && !UNPROPOSED.isBound()
                 && GraphSettings.standingFor(tx.snapshot(), graph.id(), branch).isPresent()) {
             authorizer.proposer().accept(this, tx);
         }

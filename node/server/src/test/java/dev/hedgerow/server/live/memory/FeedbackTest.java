@@ -164,5 +164,9 @@ final class FeedbackTest extends MemoryFixture {
         ok(memory.read("3").merge());
 
         assertThat(memory.main()).containsExactlyInAnyOrder("A.", "B.", "C.");
+        String graph = "/v1/graphs/" + memory.name();
+        ok(server.post(graph + "/query", Map.of("cypher", "CREATE (:Fact {text: 'D.'})")));
+        ok(server.post(graph + "/merge", Map.of("from", "main", "into", branch)));
+        assertThat(memory.get("/reviews?state=open").get("reviews")).isEmpty();
     }
 }
