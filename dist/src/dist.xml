@@ -46,6 +46,7 @@
     </fileSet>
   </fileSets>
   <files>
+    <file><source>${project.basedir}/src/compiler.directives</source><outputDirectory>lib</outputDirectory></file>
     <file><source>${project.basedir}/src/launcher.options</source><outputDirectory>lib</outputDirectory></file>
   </files>
 </assembly>

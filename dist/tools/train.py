@@ -21,6 +21,8 @@ JAR_TIME = 946_684_800
 INCUBATING = re.compile(rb"(\xbb..\x59\x10)\x09(\xb7..\x53\x2a\xb0)", re.DOTALL)
 #: Enough for C1 to compile the whole path of a request.
 CALLS = 280
+BRANCHES = 20
+ROWS = 20_000
 
 SCHEMA = """
 node Item { id: I64 @key  name: String  score: F64?  day: Date? }
@@ -51,6 +53,25 @@ def use(graph: hedgerow.Graph) -> None:
     graph.commits()
 
 
+def load(graph: hedgerow.Graph) -> None:
+    """The long names make it a bulk load."""
+    ids = range(1_000, 1_000 + ROWS)
+    graph.load({"Item": [{"id": i, "name": f"{i:0900}", "score": i / 8} for i in ids]})
+    graph.query("MATCH (p:Item) RETURN p.id, p.name, p.score LIMIT 5000")
+
+
+def branch(graph: hedgerow.Graph, is_typed: bool) -> None:
+    for i in range(BRANCHES):
+        name = f"b{i}"
+        graph.create_branch(name)
+        schema = SCHEMA.replace("day:", f"{name}: I64?  day:")
+        if is_typed and (operation := graph.apply_schema(schema, at=name)):
+            operation.wait()
+        graph.query(f"MATCH (p:Item) WHERE p.id < 10 SET p.{name} = 1", at=name)
+        graph.diff("main", name)
+        graph.delete_branch(name)
+
+
 def work(data: Path) -> None:
     with hedgerow.open(data) as db:
         typed = db.create_graph("typed", SCHEMA)
@@ -59,6 +80,9 @@ def work(data: Path) -> None:
         graph = db.create_graph("open")
         graph.query("CREATE CONSTRAINT FOR (p:Item) REQUIRE p.id IS UNIQUE")
         use(graph)
+        for each in typed, graph:
+            branch(each, each is typed)
+            load(each)
         db.graphs()
 
 
@@ -88,7 +112,7 @@ def main(home: Path, scratch: Path) -> None:
         environment["HEDGEROW_JAVA_OPTS"] = options
         return _platform.start(command, environment, sys.stderr.buffer)
 
-    # Later nodes compile at once what the training has compiled. With C2, they would start slowly.
+    # Later servers compile these methods at tier 2. At tier 1, a large load would never reach C2.
     node = start("-XX:AOTMode=record -XX:TieredStopAtLevel=3")
     try:
         while not (data / "node.json").exists():

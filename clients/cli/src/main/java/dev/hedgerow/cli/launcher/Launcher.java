@@ -22,6 +22,7 @@ final class Launcher {
 
     private static final String SERVER = "dev.hedgerow.server.Main";
     private static final int SMALL_HEAP_MEGABYTES = 256;
+    private static final int TESTED_JAVA = 25;
 
     private final Map<String, String> environment;
     private final Command command;
@@ -118,6 +119,9 @@ final class Launcher {
         // start.
         if (hasModule("jdk.incubator.vector")) {
             add("--add-modules=jdk.incubator.vector");
+            // The JVM sets these when it defines that module, which it skips with an AOT cache.
+            add("-XX:+UnlockExperimentalVMOptions", "-XX:+EnableVectorSupport");
+            add("-XX:+EnableVectorReboxing", "-XX:+EnableVectorAggressiveReboxing");
         }
         add("-Xlog:all=error:stderr", "-Xlog:cds*=off:stderr", "-Xlog:aot*=off:stderr");
         add("-ea:dev.hedgerow...", "-XX:+UseCompactObjectHeaders");
@@ -130,12 +134,17 @@ final class Launcher {
             // every third collection then marks all of it.
             add("-Xms128m", "-XX:-G1UseAdaptiveIHOP", "-XX:InitiatingHeapOccupancyPercent=50");
         }
+
         if (command.has("--managed")) {
-            // A library's node lives briefly, and C2 would cost its first ten thousand calls more
-            // than it saves. Heavy work reaches these thresholds soon. The factor is for methods of
-            // the AOT cache.
-            add("-XX:Tier4InvocationThreshold=50000", "-XX:Tier4CompileThreshold=150000");
-            add("-XX:+UnlockDiagnosticVMOptions", "-XX:Tier2ProfileDelayFactor=2000");
+            // A library's server lives briefly, and C2 pays only in loops over rows (decision
+            // 0159).
+            add("-XX:+UnlockDiagnosticVMOptions");
+            add("-XX:CompilerDirectivesFile=" + new File(home, "lib/compiler.directives"));
+            // Even there it waits for about a million calls, and until then the methods of the AOT
+            // cache run without profiling.
+            add("-XX:Tier2InvokeNotifyFreqLog=20", "-XX:Tier2BackedgeNotifyFreqLog=23");
+            add("-XX:Tier4InvocationThreshold=1000000", "-XX:Tier4CompileThreshold=2000000");
+            add("-XX:Tier4BackEdgeThreshold=2000000");
         }
         // A call into RocksDB pins the carrier of its virtual thread.
         int carriers = Runtime.getRuntime().availableProcessors() + 6;
@@ -170,6 +179,9 @@ final class Launcher {
     }
 
     private void addMain(String classPath, String main, int firstWord) {
+        if (Runtime.version().feature() > TESTED_JAVA) {
+            JvmFlags.removeUnknown(line);
+        }
         for (var given = new StringTokenizer(variable("HEDGEROW_JAVA_OPTS"));
                 given.hasMoreTokens(); ) {
             add(given.nextToken());
