@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import select
 import socket
 from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
@@ -12,6 +11,7 @@ from contextlib import suppress
 from typing import IO, TYPE_CHECKING
 from urllib.parse import urlsplit
 
+from ._platform import is_readable
 from .errors import InvalidRequestError
 
 if TYPE_CHECKING:
@@ -55,10 +55,11 @@ class Response:
         try:
             self.status = 100
             while self.status < 200:
-                version, status, *_ = self._line().split(None, 2)
+                first, *fields = self._head()
+                version, status, *_ = first.split(None, 2)
                 if not version.startswith("HTTP/1."):
                     raise ValueError("the response is not HTTP")
-                self.status, self.headers = int(status), self._fields()
+                self.status, self.headers = int(status), _headers(fields)
             self._is_chunked = "chunked" in self.headers.get("transfer-encoding", "").lower()
             length = self.headers.get("content-length")
             #: Of the body; ``None`` if chunks or the end of the connection mark its end.
@@ -79,13 +80,19 @@ class Response:
             raise ValueError("the response is incomplete" if line else "the node has closed it")
         return line.decode("latin-1").strip()
 
-    def _fields(self) -> Headers:
-        fields: Headers = {}
+    def _head(self) -> list[str]:
+        """The status line and the headers, which nearly always arrive together."""
+        end = self._input.peek().find(b"\r\n\r\n")
+        if end < 0:
+            return [self._line(), *self._fields()]
+        return self._input.read(end + 4)[:end].decode("latin-1").split("\r\n")
+
+    def _fields(self) -> list[str]:
+        fields: list[str] = []
         for _ in range(_FIELDS_MAX):
-            name, colon, value = self._line().partition(":")
-            if not colon:
+            if ":" not in (line := self._line()):
                 return fields
-            fields[name.lower()] = value.strip()
+            fields.append(line)
         raise ValueError("the response has too many headers")
 
     @property
@@ -176,13 +183,13 @@ class Connections:
         lines += [f"{name}: {value}" for name, value in headers.items()]
         if body or method != "GET":
             lines.append(f"Content-Length: {sum(map(_length, body))}")
-        for line in lines:
-            if not _PRINTABLE.fullmatch(line):
-                raise InvalidRequestError(
-                    f"{line.split()[0].rstrip(':')} has a character that HTTP cannot send",
-                    code="invalid_request",
-                    fix="use printable ASCII in tokens, keys and paths",
-                )
+        if not _PRINTABLE.fullmatch("".join(lines)):
+            line = next(each for each in lines if not _PRINTABLE.fullmatch(each))
+            raise InvalidRequestError(
+                f"{line.split()[0].rstrip(':')} has a character that HTTP cannot send",
+                code="invalid_request",
+                fix="use printable ASCII in tokens, keys and paths",
+            )
         connection = self._kept() or self._connect(timeout or _CONNECT_MAX)
         try:
             if connection.gettimeout() != timeout:
@@ -200,7 +207,7 @@ class Connections:
             self.close()
             self._process = os.getpid()  # only now, or another thread could take one of them
         with suppress(IndexError):
-            while _is_readable(connection := self._idle.pop()):  # the node has closed it
+            while is_readable(connection := self._idle.pop()):  # the node has closed it
                 self.release(connection, False)
             return connection
         return None
@@ -250,12 +257,12 @@ class Connections:
     __del__ = close
 
 
-def _is_readable(connection: socket.socket) -> bool:
-    if not hasattr(select, "poll"):  # Windows
-        return bool(select.select([connection], [], [], 0)[0])
-    poll = select.poll()
-    poll.register(connection, select.POLLIN)
-    return bool(poll.poll(0))
+def _headers(fields: list[str]) -> Headers:
+    headers = {}
+    for field in fields:
+        name, _, value = field.partition(":")
+        headers[name.lower()] = value.strip()
+    return headers
 
 
 def _length(part: bytes | IO[bytes]) -> int:

@@ -85,6 +85,8 @@ class _Hold:
 
     def is_alive(self) -> bool:
         """Whether the process still has its end, and so its ports."""
+        if not _platform.is_readable(self.socket):
+            return True
         self.socket.setblocking(False)
         try:
             return bool(self.socket.recv(1, socket.MSG_PEEK))

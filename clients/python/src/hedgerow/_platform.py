@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import os
+import select
 import shutil
+import socket
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Mapping
@@ -160,3 +162,11 @@ def _not_installed() -> hedgerow.UnavailableError:
         else "in a clone of Hedgerow, run './hedgerow package' and"
         " 'pip install dist/target/wheels/*.whl'",
     )
+
+
+def is_readable(connection: socket.socket) -> bool:
+    if not hasattr(select, "poll"):  # Windows
+        return bool(select.select([connection], [], [], 0)[0])
+    poll = select.poll()
+    poll.register(connection, select.POLLIN)
+    return bool(poll.poll(0))

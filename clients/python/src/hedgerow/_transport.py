@@ -12,6 +12,7 @@ import zipfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from pathlib import Path
 from typing import IO, Any, TypeVar
 from urllib.parse import quote
@@ -54,7 +55,7 @@ class IncompleteResponseError(UnavailableError):
         )
 
 
-@dataclass(frozen=True)
+@dataclass(slots=True)
 class Call:
     """A request that can be sent again, to another node too.
 
@@ -90,6 +91,7 @@ def new_key() -> str:
     return os.urandom(16).hex()
 
 
+@lru_cache(maxsize=256)
 def path(*segments: str) -> str:
     """A path of the API. Each segment is escaped."""
     return "/v1/" + "/".join(quote(segment, safe="") for segment in segments)
@@ -232,7 +234,7 @@ class Transport:
             value = call.body() if callable(call.body) else call.body
             headers["Content-Type"], body = "application/json", [_encode(value).encode()]
         query = "&".join(
-            f"{quote(name)}={quote(_text(value), safe='')}"
+            _parameter(name, _text(value))
             for name, value in call.query.items()
             if value is not None
         )
@@ -275,6 +277,11 @@ def _hides_earlier_attempt(error: HedgerowError) -> bool:
 def _close(nodes: Mapping[str, Connections]) -> None:
     for node in list(nodes.values()):
         node.close()
+
+
+@lru_cache(maxsize=256)
+def _parameter(name: str, value: str) -> str:
+    return f"{quote(name)}={quote(value, safe='')}"
 
 
 def _text(value: Any) -> str:

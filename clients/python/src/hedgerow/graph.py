@@ -487,7 +487,10 @@ class Graph:
         return Rules(self._transport, self.name)
 
     def delete_branch(self, name: str, *, key: str | None = None) -> Branch:
-        """Deletes a branch, whose forks get its parent as theirs. Returns its last state."""
+        """Deletes a branch, whose forks get its parent as theirs.
+
+        Only the name and the head of the result have a meaning.
+        """
         call = Call("DELETE", self._path("branches", name), key=key or new_key())
         return build(Branch, self._transport.json(call))
 
@@ -510,7 +513,8 @@ class Graph:
     ) -> list[NodeChange]:
         """The commits that changed a node, newest first.
 
-        Pass a node of a result, or its type and its key. A composite key is a tuple.
+        Pass a node of a result, or its type and its key. A composite key is a tuple. In an open
+        graph, the key is the ``elementId()``.
         """
         address = self._path("nodes", *node_address(node, key), "history")
         found = pages(self._transport, address, "commits", limit, on=at)
@@ -811,7 +815,7 @@ class Graph:
         return operation_of(self._transport, plan["operation"]) if plan.get("operation") else None
 
     def storage(self) -> GraphStorage:
-        """The retention, and the bytes of the state and of the history."""
+        """The retention, and the bytes of the state and of the history as last counted."""
         return build(GraphStorage, self._get("storage"))
 
     def retain(self, days: int | None, *, key: str | None = None) -> GraphStorage:

@@ -174,6 +174,12 @@ final class RequestContent implements HttpCall.Content {
                 int count = in.readNBytes(bytes, offset, length);
                 int kept = 0;
                 for (int i = offset; i < offset + count; i++) {
+                    // Beyond the size of a field, only a delimiter matters.
+                    if (matched == 0 && ofPart >= FIELD_BYTES_MAX) {
+                        while (i + 1 < offset + count && bytes[i] != '\n') {
+                            i++;
+                        }
+                    }
                     kept += ofPart++ < FIELD_BYTES_MAX ? 1 : 0;
                     matched =
                             bytes[i] == delimiter[matched] ? matched + 1 : bytes[i] == '\n' ? 1 : 0;

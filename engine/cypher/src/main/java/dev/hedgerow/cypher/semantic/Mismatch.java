@@ -7,6 +7,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -72,8 +73,10 @@ record Mismatch(Side left, String operator, Side right, Position position) {
             return notString(left, own).or(() -> notString(right, others));
         }
         for (Shape.Type one : own) {
-            if (others.stream().anyMatch(other -> isSame(one, other) && admits(one, other))) {
-                return Optional.empty();
+            for (Shape.Type other : others) {
+                if (isSame(one, other) && admits(one, other)) {
+                    return Optional.empty();
+                }
             }
         }
         if (own.isEmpty() || others.isEmpty()) {

@@ -67,7 +67,7 @@ public final class Warnings {
         var all = new ArrayList<>(unknown);
         all.addAll(always);
         pending.forEach(each -> each.warning(parameters).ifPresent(all::add));
-        return all.stream().distinct().limit(WARNINGS_MAX).toList();
+        return all.isEmpty() ? List.of() : all.stream().distinct().limit(WARNINGS_MAX).toList();
     }
 
     /** A warning for each of the first names that a graph lacks. */
