@@ -10,6 +10,7 @@ import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Transfers.Extent;
 import dev.hedgerow.store.replica.ChangedKeys;
 import dev.hedgerow.store.replica.WatchRegistry;
+import dev.hedgerow.store.version.DiscardFilter;
 import dev.hedgerow.store.version.VersionScan;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,6 +72,13 @@ final class ExtentExport implements Transfers.Export {
         private final Consumer<byte[]> pages;
         private final CommitTimestamp since;
         private final List<Store.Version> page = new ArrayList<>();
+
+        /**
+         * One for all keys, or rows could arrive after the target has collected their range
+         * tombstone.
+         */
+        private final DiscardFilter retained = new DiscardFilter();
+
         private long bytes;
         private long total;
 
@@ -82,7 +90,10 @@ final class ExtentExport implements Transfers.Export {
         void add(Key first, Iterable<Store.Version> versions) {
             boolean hasHistory = extents.stream().anyMatch(each -> each.scope().contains(first));
             Store.Version newer = null;
-            for (Store.Version each : Store.Version.withoutDiscarded(versions)) {
+            for (Store.Version each : versions) {
+                if (!retained.test(each)) {
+                    continue;
+                }
                 // the transaction that publishes a load can overwrite its rows
                 boolean isShadowed =
                         newer != null

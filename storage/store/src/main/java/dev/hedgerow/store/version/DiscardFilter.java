@@ -11,8 +11,6 @@ public final class DiscardFilter implements Predicate<Version> {
     private @Nullable Version newest;
     private @Nullable KeyRange covered;
 
-    private DiscardFilter() {}
-
     public static Iterable<Version> apply(Iterable<Version> scan) {
         return () ->
                 StreamSupport.stream(scan.spliterator(), false)

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class VersionScan {
     private static final byte[] NO_ROOM = {};
     private static final int PAGE_VERSIONS = 4_096;
+    private static final int PAGE_GROWTH = 32;
     private static final int PAGE_BYTES = 1 << 20;
 
     private final Storage storage;
@@ -121,6 +122,9 @@ public final class VersionScan {
         private byte @Nullable [] position;
         private boolean isLast;
 
+        /** Pages grow, because many callers need only the first versions. */
+        private int size = 1;
+
         Pages(KeyRange keys, CommitTimestamp stop, CommitTimestamp upTo) {
             this.stop = stop;
             this.keys = keys;
@@ -156,7 +160,8 @@ public final class VersionScan {
                     at.seek(position);
                 }
                 long bytes = 0;
-                for (int i = 0; i < PAGE_VERSIONS && bytes < PAGE_BYTES && continues(at); i++) {
+                size = Math.min(PAGE_VERSIONS, PAGE_GROWTH * size);
+                for (int i = 0; i < size && bytes < PAGE_BYTES && continues(at); i++) {
                     if (isCommitted(at, loads, upTo)) {
                         byte[] stored = Delta.resolve(at);
                         bytes += stored.length;

@@ -11,9 +11,11 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreKind;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.TransactionOptions;
+import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** Versions that a tombstone gives up, in a scope that keeps its whole history. */
 final class DiscardTest {
@@ -150,6 +152,31 @@ final class DiscardTest {
             });
 
             assertThat(collected(store)).isEmpty();
+        }
+    }
+
+    @EveryStore
+    void laterPassOfAnExportSendsNoRowsAfterTheirRangeTombstone(StoreKind kind) {
+        try (var place = kind.place();
+                Store store = place.open();
+                var export =
+                        store.transfers()
+                                .export(List.of(new Transfers.Extent(ALL, List.of(), List.of())))) {
+            var _ = put(store, "first");
+            var _ = export.pass(_ -> {});
+            var _ = export.pass(_ -> {});
+            store.transact(tx -> {
+                tx.put(
+                        SPACE.key("branch", 1),
+                        Tuple.of(LongStream.range(0, 2_000).map(i -> i * i * i).boxed().toArray()));
+                return ALL;
+            });
+            store.transact(tx -> {
+                tx.discardBelow(SPACE.key("branch"));
+                return ALL;
+            });
+
+            assertThat(export.pass(_ -> {})).isBetween(1L, 500L);
         }
     }
 }
