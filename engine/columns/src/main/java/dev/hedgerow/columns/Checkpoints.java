@@ -9,9 +9,9 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Threads;
 import java.lang.System.Logger.Level;
 import java.lang.ref.WeakReference;
@@ -51,6 +51,11 @@ final class Checkpoints {
 
     private static final Duration PAUSE_MAX = Duration.ofMinutes(15);
 
+    /** A shutdown begins only those checkpoints that a slow disk would finish within this time. */
+    private static final Duration SHUTDOWN_MAX = Duration.ofSeconds(5);
+
+    private static final long SLOW_BYTES_PER_MILLI = 50_000;
+
     private final SnapshotFolder folder;
     private final Threads threads;
     private final Clock clock;
@@ -59,12 +64,10 @@ final class Checkpoints {
     /** The graphs whose checkpoint is being written, or waits for that. */
     private final Set<GraphId> pending = ConcurrentHashMap.newKeySet();
 
-    /**
-     * The graphs in a pause, with the newest version that became due in it. The cache decides
-     * whether that stays.
-     */
-    private final Map<GraphId, WeakReference<@Nullable GraphVersion>> paused =
-            new ConcurrentHashMap<>();
+    private final Set<GraphId> paused = ConcurrentHashMap.newKeySet();
+
+    /** For each graph, the newest version that is due and not yet being written. */
+    private final Map<GraphId, Due> due = new ConcurrentHashMap<>();
 
     /** One file is written at a time. */
     private final ReentrantLock writer = new ReentrantLock();
@@ -73,6 +76,9 @@ final class Checkpoints {
 
     /** The changed rows of {@code main} from the last checkpoint up to a commit. */
     private record Unsaved(long changes, CommitTimestamp commit) {}
+
+    /** The cache decides whether the version stays. */
+    private record Due(Graph graph, WeakReference<GraphVersion> version) {}
 
     Checkpoints(SnapshotFolder folder, Environment environment) {
         this.folder = folder;
@@ -101,11 +107,12 @@ final class Checkpoints {
                                 next.commit().isAfter(old.commit())
                                         ? new Unsaved(old.changes() + changes, next.commit())
                                         : old);
-        long due = Math.max(rows / CHANGED_SHARE, version.bytes() / BYTES_PER_CHANGE_MAX);
-        if (now.changes() >= due
-                && now.commit().equals(version.commit())
-                && paused.replace(graph.id(), new WeakReference<>(version)) == null) {
-            start(graph, version);
+        long changesMin = Math.max(rows / CHANGED_SHARE, version.bytes() / BYTES_PER_CHANGE_MAX);
+        if (now.changes() >= changesMin && now.commit().equals(version.commit())) {
+            due.put(graph.id(), new Due(graph, new WeakReference<>(version)));
+            if (!paused.contains(graph.id())) {
+                start(graph, version);
+            }
         }
     }
 
@@ -114,6 +121,7 @@ final class Checkpoints {
         if (!pending.add(graph.id())) {
             return;
         }
+        due.put(graph.id(), new Due(graph, new WeakReference<>(version)));
         unsaved.put(graph.id(), new Unsaved(0, version.commit()));
         // A lambda with the version would keep it in memory during the pause.
         var handedOver = new AtomicReference<@Nullable GraphVersion>(version);
@@ -134,9 +142,11 @@ final class Checkpoints {
         long begun = clock.nanos();
         try {
             if (!isClosed) {
+                due.computeIfPresent(
+                        graph.id(), (_, each) -> each.version().refersTo(version) ? null : each);
                 write(graph, version);
             }
-        } catch (HedgerowException e) {
+        } catch (RuntimeException e) {
             LOG.log(Level.WARNING, "A graph was not written to a file for the next start", e);
         } finally {
             pending.remove(graph.id());
@@ -146,14 +156,15 @@ final class Checkpoints {
     }
 
     private void pause(Graph graph, Duration written) {
-        if (paused.putIfAbsent(graph.id(), new WeakReference<>(null)) != null) {
+        if (!paused.add(graph.id())) {
             return;
         }
         clock.sleep(Collections.min(List.of(written.multipliedBy(PAUSE_FACTOR), PAUSE_MAX)));
-        WeakReference<@Nullable GraphVersion> newest = paused.remove(graph.id());
-        GraphVersion due = newest == null ? null : newest.get();
-        if (due != null && !isClosed) {
-            start(graph, due);
+        paused.remove(graph.id());
+        Due newest = due.get(graph.id());
+        GraphVersion version = newest == null ? null : newest.version().get();
+        if (version != null && !isClosed) {
+            start(graph, version);
         }
     }
 
@@ -180,15 +191,28 @@ final class Checkpoints {
     boolean forget(GraphId graph) {
         unsaved.remove(graph);
         paused.remove(graph);
+        due.remove(graph);
         return !pending.contains(graph);
     }
 
-    /** Waits for the file that is being written. No other follows. */
+    /**
+     * Waits for the file that is being written, and writes those that are due. No other follows.
+     */
     void close() {
+        Deadline deadline = clock.deadline(SHUTDOWN_MAX);
         writer.lock();
         try {
-            isClosed = true;
+            for (Due each : List.copyOf(due.values())) {
+                GraphVersion version = each.version().get();
+                if (version != null
+                        && version.bytes()
+                                < deadline.left(clock).toMillis() * SLOW_BYTES_PER_MILLI) {
+                    pending.add(each.graph().id());
+                    var _ = timed(each.graph(), version);
+                }
+            }
         } finally {
+            isClosed = true;
             writer.unlock();
         }
     }

@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @SystemTier
 class CheckpointTest {
@@ -144,10 +146,11 @@ class CheckpointTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     @LongTier
     @Timeout(120)
-    void checkpointThatIsDueInAPauseIsWrittenAfterIt() {
+    void checkpointThatIsDueInAPauseIsWrittenAfterItOrAtShutdown(boolean endsPause) {
         var clock = new GatedClock(environment.clock(), new Semaphore(0), new Semaphore(0));
         var versions =
                 new GraphVersions(
@@ -171,8 +174,10 @@ class CheckpointTest {
                 grow.run();
             }
             assertThat(files()).isEqualTo(first);
-            clock.ended().release();
-            clock.begun().acquireUninterruptibly();
+            if (endsPause) {
+                clock.ended().release();
+                clock.begun().acquireUninterruptibly();
+            }
             versions.endCheckpoints();
             clock.ended().release();
 

@@ -244,7 +244,7 @@ public final class Queries {
         return releases;
     }
 
-    /** Waits for a checkpoint that is being written, and prevents further checkpoints. */
+    /** Writes the checkpoints that are due, for a few seconds, and prevents further ones. */
     public void endCheckpoints() {
         versions.endCheckpoints();
     }
