@@ -3,11 +3,13 @@ package dev.hedgerow.columns;
 import dev.hedgerow.columns.table.WritableTables;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +61,20 @@ public final class WritableVersion {
 
     /** Ends the statement. */
     public Changes finish() {
+        return finish(Integer.MAX_VALUE, _ -> false);
+    }
+
+    /**
+     * Ends the statement, and offers its changes as columns if it has updated at least so many
+     * rows.
+     *
+     * @param takes whether it will commit the update. The result then has no rows.
+     */
+    public Changes finish(int rowsMin, Predicate<ColumnUpdate> takes) {
         var version = base.with(data.finish());
+        if (data.update(rowsMin).filter(takes).isPresent()) {
+            return new Changes(version, List.of(), this::reads, List.of());
+        }
         return new Changes(version, data.changes(), this::reads, data.touched());
     }
 

@@ -87,6 +87,7 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
                         changes.version().schema().version(),
                         changes.version().epoch(),
                         changes.rows(),
+                        Optional.empty(),
                         "",
                         "ann",
                         Optional.empty()));

@@ -54,6 +54,7 @@ class PremisesTest {
                                 changes.version().schema().version(),
                                 epoch,
                                 changes.rows(),
+                                Optional.empty(),
                                 "",
                                 "ann",
                                 Optional.empty()));

@@ -243,6 +243,7 @@ final class ConcurrentUpdatesTest {
                                 version.schema().version(),
                                 version.epoch(),
                                 changes.rows(),
+                                Optional.empty(),
                                 "",
                                 "ann",
                                 Optional.empty()));

@@ -3,54 +3,38 @@ package dev.hedgerow.query;
 import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.cypher.Cancellation;
-import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.CreateBranch;
-import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.IdempotencyKey;
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.AlsoReplicated;
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.GraphTransaction.Kind;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.simulationruntime.MemoryDisk;
-import dev.hedgerow.store.ForwardingStore;
-import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.TransactionOptions;
-import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Transactions of several statements: locks, statement retries and validation. {@link
@@ -58,92 +42,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @AlsoReplicated
 @Timeout(120)
-class GraphTransactionTest {
-    private static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
-
-    private final Environment environment = Environment.system();
-    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
-    private final AtomicBoolean losesOutcome = new AtomicBoolean();
-    private final AtomicReference<Runnable> beforeCommit = new AtomicReference<>(() -> {});
-    private final AtomicReference<Runnable> afterChecks = new AtomicReference<>(() -> {});
-    private final Store unreliable =
-            new ForwardingStore(store) {
-                @Override
-                public <T extends @Nullable Object> Outcome<T> transact(
-                        TransactionOptions options, Function<Transaction, T> function) {
-                    beforeCommit.getAndSet(() -> {}).run();
-                    Outcome<T> outcome =
-                            super.transact(
-                                    options,
-                                    tx -> {
-                                        T value = function.apply(tx);
-                                        afterChecks.getAndSet(() -> {}).run();
-                                        return value;
-                                    });
-                    if (options.token().isPresent() && losesOutcome.getAndSet(false)) {
-                        throw HedgerowException.of(Failure.OUTCOME_UNKNOWN);
-                    }
-                    return outcome;
-                }
-            };
-    private final Graphs graphs =
-            new Graphs(
-                    unreliable,
-                    environment,
-                    new LoadRequest.Limits(
-                            LoadRequest.Limits.temporary().folder(), 100_000, 1 << 20, 2));
-    private final Graph graph =
-            graphs.create(new CreateGraph("default", "g", schema(""), "g.pg", "ann"));
-    private final Queries queries = node();
-    final Queries otherNode = node();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-
-    /** No type has a key, so nothing but a lock prevents a duplicate. */
-    String schema(String rule) {
-        return """
-        node Item { k: I64? @index  n: I64? %s  x: I64? }
-        node User { mail: String? @unique }
-        node Log { n: I64? text: String? }
-        edge LINK: Item -> Item @multi
-        """
-                .formatted(rule);
-    }
-
-    private Queries node() {
-        return new Queries(
-                store,
-                graphs,
-                new Operations(store, environment),
-                QueryFixture.SETTINGS,
-                environment);
-    }
-
-    @AfterEach
-    void close() {
-        threads.shutdownNow();
-        Queries.Transactions left = queries.transactions();
-        long bytes = queries.load().bytes();
-        store.close();
-        assertThat(List.of(left.open(), left.locks(), left.waiting())).containsOnly(0);
-        assertThat(bytes).isZero();
-    }
-
-    private GraphTransaction begin(Queries node, Kind kind, boolean isSerializable) {
-        return node.begin(
-                graph,
-                ViewAddress.MAIN,
-                new GraphTransaction.Options(
-                        kind, isSerializable, "token", new Cancellation(), Dbms.NONE));
-    }
-
-    final GraphTransaction begin() {
-        return begin(queries, Kind.EXPLICIT, false);
-    }
-
-    final GraphTransaction serializable() {
-        return begin(queries, Kind.EXPLICIT, true);
-    }
-
+class GraphTransactionTest extends TransactionFixture {
     @Test
     void plansOfUnreadResultsAreChargedUntilTheyAreRead() {
         QueryRequest large =
@@ -781,5 +680,56 @@ class GraphTransactionTest {
 
         assertThat(queries.run(graph, dev, request("MATCH (l:Log) RETURN l.n")).rows())
                 .hasToString("[[1]]");
+    }
+
+    private static final String INCREMENT_ALL = "MATCH (i:Item) SET i.n = i.n + 1";
+    private static final String ITEMS = "MATCH (i:Item) RETURN i.n, i.x ORDER BY i.k";
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void batchLosesNoUpdateOfAWriterWithoutItsLock(boolean isInTheLog) {
+        auto("UNWIND [1, 2] AS k CREATE (:Item {k: k, n: 0})");
+        (isInTheLog ? beforeCommit : afterChecks)
+                .set(() -> {
+                    assertThat(queries.transactions().locks()).as("row locks").isZero();
+                    auto(otherNode, "MATCH (i:Item {k: 1}) SET i.n = 10, i.x = 7");
+                });
+
+        auto(INCREMENT_ALL);
+
+        assertThat(auto(ITEMS)).isEqualTo("[[11, 7], [1, null]]");
+    }
+
+    @Test
+    void bulkUpdateWaitsOnlyForTheRowsOfAnOpenTransaction() throws Exception {
+        auto("UNWIND [1, 2, 3] AS k CREATE (:Item {k: k, n: 0})");
+        try (var transaction = begin()) {
+            run(transaction, "MATCH (i:Item {k: 1}) SET i.n = 10");
+            auto("MATCH (i:Item) WHERE i.k > 1 SET i.x = 5");
+            Future<String> all = blocked(() -> auto(INCREMENT_ALL));
+            commit(transaction);
+            all.get();
+        }
+
+        assertThat(auto(ITEMS)).isEqualTo("[[11, null], [1, 5], [1, 5]]");
+    }
+
+    @Test
+    void transactionWaitsForABatchAndSeesItsValues() throws Exception {
+        auto("UNWIND [1, 2] AS k CREATE (:Item {k: k, n: 0})");
+        try (var transaction = begin()) {
+            var waiting = new AtomicReference<Future<String>>();
+            beforeCommit.set(() ->
+                    waiting.set(
+                            blocked(() ->
+                                    run(
+                                            transaction,
+                                            "MATCH (i:Item {k: 1}) SET i.n = 10 * i.n RETURN i.n"))));
+
+            auto(INCREMENT_ALL);
+
+            assertThat(Objects.requireNonNull(waiting.get()).get()).isEqualTo("[[10]]");
+            commit(transaction);
+        }
     }
 }

@@ -25,7 +25,7 @@ final class TransactionMutantsTest {
             textBlock =
                     """
                                     secondMergeOfAPatternWaitsAndFindsIt | LockRequests | merged.forEach( | List.of().forEach(
-                                    clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit()) | true
+                                    clientsWithoutRetriesMergeAndIncrementOneNode | Workspace | !locks.isOutdated(current().commit(), !isSnapshotFixed()) | true
                                     writersThroughTwoNodesLoseNoUpdate | WriteSet | Set.of(), entities, | Set.of(), List.of(),
                                     writerWithoutLocksFailsATransactionAtItsNextStatementOrItsCommit | WriteSet | return touched.contains(changed) | return false
                                     clientsThatLinkToAHubAndThenUpdateItDoNotDeadlock | LockRequests | hash(end)), true, | hash(end)), false,

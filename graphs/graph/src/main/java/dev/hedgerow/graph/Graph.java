@@ -25,6 +25,7 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RetainedBranches;
+import dev.hedgerow.graph.write.UpdateBatch;
 import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -227,6 +228,17 @@ public final class Graph {
      */
     public WriteOutcome commit(Statement.Write write) {
         return graphContext.written(write.branch(), loader.commit(write));
+    }
+
+    /** The number of written rows from which {@link #encode} pays. */
+    public int batchRowsMin() {
+        return graphContext.loads().bulkRows();
+    }
+
+    /** Prepares an update for {@link #commit}; empty if it must be committed row by row. */
+    public Optional<ColumnUpdate.Encoded> encode(
+            String branch, int schemaVersion, ColumnUpdate update) {
+        return UpdateBatch.of(graphContext, branch, schemaVersion, update);
     }
 
     /** Creates the record of the unique values that a new transaction takes and releases. */

@@ -165,8 +165,8 @@ public record LoadRequest(
      *     transaction; anything larger uses a bulk load
      * @param partBytes the size of a sort buffer; a load uses up to three at once, a merge up to
      *     five
-     * @param bulkRows from this many rows on, an update commits as a batch, new nodes of an open
-     *     graph skip the join, and a deleted branch gets range tombstones
+     * @param bulkRows from this many rows on, an update commits as a batch, new rows of an open
+     *     graph stay encoded, and a deleted branch gets range tombstones
      */
     public record Limits(Path folder, long transactionBytes, int partBytes, int bulkRows) {
         /** The default limits, with temporary files in the folder. */

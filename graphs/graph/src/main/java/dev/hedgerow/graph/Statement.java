@@ -32,6 +32,7 @@ public record Statement(String text, ReadSet reads) {
      * @param changes at most one for each entity; not copied, so that a long list can be computed
      *     while it is read. An update has the entity before and after it, and writes the properties
      *     that differ.
+     * @param batch in place of the changes
      * @param message at most 4,096 characters, may be empty
      */
     public record Write(
@@ -40,6 +41,7 @@ public record Statement(String text, ReadSet reads) {
             int schemaVersion,
             long epoch,
             List<Change> changes,
+            Optional<ColumnUpdate.Encoded> batch,
             String message,
             String actor,
             Optional<IdempotencyKey> idempotencyKey) {}

@@ -52,7 +52,7 @@ final class BranchTreeTest {
     }
 
     private void open(StoreKind kind) {
-        test = new TestGraph(kind, folder, SCHEMA);
+        test = new TestGraph(kind, folder, SCHEMA, LoadRequest.Limits.temporary());
         graph = test.graph;
         test.commit(test.person("ann", "age", 0), test.person("bob"));
     }

@@ -60,7 +60,12 @@ public final class TestGraph implements AutoCloseable {
     }
 
     public TestGraph(StoreKind kind, Path folder, String schema) {
-        this(kind, folder, schema, LoadRequest.Limits.temporary());
+        this(
+                kind,
+                folder,
+                schema,
+                new LoadRequest.Limits(
+                        LoadRequest.Limits.temporary().folder(), 15 << 20, 32 << 20, 2));
     }
 
     public TestGraph(StoreKind kind, Path folder, String schema, LoadRequest.Limits loads) {

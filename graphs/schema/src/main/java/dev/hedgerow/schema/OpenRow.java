@@ -7,8 +7,10 @@ import dev.hedgerow.store.Reader.Entry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.AbstractMap;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,12 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -309,7 +310,11 @@ public record OpenRow(
 
         private static final int VERSION = 8;
 
-        private final Mac mac;
+        private static final int BLOCK_BYTES = 64;
+
+        // The states after the padded keys, which javax.crypto.Mac hashes again for every id.
+        private final MessageDigest inner;
+        private final MessageDigest outer;
 
         /** Whether an id has the form of a derived one. */
         public static boolean isDerived(UUID id) {
@@ -318,12 +323,25 @@ public record OpenRow(
 
         public DerivedIds(Schema schema) {
             try {
-                mac = Mac.getInstance("HmacSHA256");
-                mac.init(
-                        new SecretKeySpec(
-                                ("id " + schema.seed()).getBytes(StandardCharsets.UTF_8),
-                                "HmacSHA256"));
+                inner = MessageDigest.getInstance("SHA-256");
+                outer = MessageDigest.getInstance("SHA-256");
+                byte[] key = ("id " + schema.seed()).getBytes(StandardCharsets.UTF_8);
+                for (byte each :
+                        Arrays.copyOf(
+                                key.length > BLOCK_BYTES ? inner.digest(key) : key, BLOCK_BYTES)) {
+                    inner.update((byte) (each ^ 0x36));
+                    outer.update((byte) (each ^ 0x5c));
+                }
             } catch (GeneralSecurityException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        private byte[] mac(byte[] message) {
+            try {
+                return ((MessageDigest) outer.clone())
+                        .digest(((MessageDigest) inner.clone()).digest(message));
+            } catch (CloneNotSupportedException e) {
                 throw new IllegalStateException(e);
             }
         }
@@ -347,11 +365,20 @@ public record OpenRow(
         public UUID of(OpenRow row, List<UUID> ends, int attempt) {
             // A writer chooses the identity, which need not name the type of a relationship.
             String type = ends.isEmpty() ? "" : OpenValues.canonical(row.type());
-            var hash =
-                    ByteBuffer.wrap(
-                            mac.doFinal(
-                                    (attempt + ends.toString() + type + row.identityText())
-                                            .getBytes(StandardCharsets.UTF_8)));
+            return ofText(attempt + ends.toString() + type + row.identityText());
+        }
+
+        /**
+         * The first ids of the nodes that one label and property identify, by its canonical value.
+         */
+        public Function<String, UUID> ofNodes(String label, String property) {
+            String head = "0[]" + OpenValues.canonical("." + property);
+            String tail = "," + OpenValues.canonical(":" + label) + "true,";
+            return value -> ofText(head + value + tail);
+        }
+
+        private UUID ofText(String text) {
+            var hash = ByteBuffer.wrap(mac(text.getBytes(StandardCharsets.UTF_8)));
             return new UUID(
                     (hash.getLong() & ~0xF000L) | 0x8000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);
         }

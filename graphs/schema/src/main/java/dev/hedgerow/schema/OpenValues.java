@@ -432,7 +432,7 @@ public final class OpenValues {
     public static final class Encoder {
         private final TupleWriter out;
 
-        Encoder(TupleWriter out) {
+        public Encoder(TupleWriter out) {
             this.out = out;
         }
 
@@ -455,7 +455,14 @@ public final class OpenValues {
 
         /** Appends a value of any type. */
         public void value(Object value) {
-            out.element(TupleConverter.openElement(value));
+            if (value instanceof Double number) {
+                out.real(number);
+            } else {
+                out.element(
+                        value instanceof String || value instanceof Long
+                                ? value
+                                : TupleConverter.openElement(value));
+            }
         }
     }
 }

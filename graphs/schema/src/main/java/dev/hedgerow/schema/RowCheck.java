@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class RowCheck {
     /** The maximum size of an encoded row. A value of the store has little more space. */
     public static final int ROW_BYTES_MAX = 1_000_000;
+
+    /**
+     * A check estimates a row at up to four times its size, so a smaller one is never too large.
+     */
+    public static final int UNCHECKED_BYTES = ROW_BYTES_MAX / 5;
 
     /**
      * Texts up to this length are counted with their maximum size, so that few are encoded twice.
@@ -200,14 +207,7 @@ public final class RowCheck {
      */
     public boolean accepts(@Nullable Map<Integer, Object> before, Map<Integer, Object> after) {
         for (PropertyValidator validator : columns.values()) {
-            Integer number = validator.property().number();
-            boolean isValid =
-                    after.containsKey(number)
-                            ? !validator.hasRules()
-                                    || (before != null && ColumnView.agree(before, after, number))
-                                    || validator.accepts(Objects.requireNonNull(after.get(number)))
-                            : validator.property().nullable();
-            if (!isValid) {
+            if (!accepts(validator, before, after)) {
                 return false;
             }
         }
@@ -217,6 +217,38 @@ public final class RowCheck {
                 && (before != null
                         || key.size() < 2
                         || keyBytes(keyOf(after)) <= KeyCodec.BYTES_MAX);
+    }
+
+    /**
+     * Like {@link #accepts}, apart from the size, for rows in which only these properties change.
+     */
+    public Predicate<Map<Integer, Object>> acceptsValuesOf(Set<String> properties) {
+        PropertyValidator[] checked =
+                columns.values().stream()
+                        .filter(each ->
+                                properties.contains(each.property().name())
+                                        && (each.hasRules() || !each.property().nullable()))
+                        .toArray(PropertyValidator[]::new);
+        return row -> {
+            for (PropertyValidator validator : checked) {
+                if (!accepts(validator, null, row)) {
+                    return false;
+                }
+            }
+            return true;
+        };
+    }
+
+    private static boolean accepts(
+            PropertyValidator validator,
+            @Nullable Map<Integer, Object> before,
+            Map<Integer, Object> after) {
+        Integer number = validator.property().number();
+        return after.containsKey(number)
+                ? !validator.hasRules()
+                        || (before != null && ColumnView.agree(before, after, number))
+                        || validator.accepts(Objects.requireNonNull(after.get(number)))
+                : validator.property().nullable();
     }
 
     private Outcome withSizes(
@@ -299,6 +331,7 @@ public final class RowCheck {
                     case String text -> 4L * text.length();
                     case Long _, UUID _ -> 0;
                     case ColumnView<?> view -> 4 * view.bytes();
+                    case OpenValues.Encoded properties -> sizeMax(properties.decoded());
                     case OpenValues.Decoded properties -> {
                         long bytes = 0;
                         for (int i = 0; i < properties.size(); i++) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes stored rows of one type. Thread-safe. */
@@ -41,7 +42,8 @@ public final class RowCodec {
 
     /** Appends the elements of {@link #encode}. */
     public void write(Map<Integer, ? extends @Nullable Object> values, TupleWriter out) {
-        for (Property property : byNumber) {
+        for (int i = 0; i < byNumber.size(); i++) {
+            Property property = byNumber.get(i);
             Object value = values.get(property.number());
             if (value == null && property.filler().isEmpty()) {
                 continue;
@@ -52,11 +54,24 @@ public final class RowCodec {
                 properties.write(new OpenValues.Encoder(out));
                 out.endNested();
             } else {
-                out.element(
-                        value == null || value instanceof String
-                                ? value
-                                : TupleConverter.element(value));
+                writeValue(value, out);
             }
+        }
+    }
+
+    private static void writeValue(@Nullable Object value, TupleWriter out) {
+        if (value instanceof Long number) {
+            out.integer(number);
+        } else if (value == null || value instanceof String || value instanceof UUID) {
+            out.element(value);
+        } else if (value instanceof List<?> list) {
+            out.beginNested();
+            for (int i = 0; i < list.size(); i++) {
+                writeValue(list.get(i), out);
+            }
+            out.endNested();
+        } else {
+            out.element(TupleConverter.element(value));
         }
     }
 

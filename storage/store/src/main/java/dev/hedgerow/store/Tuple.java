@@ -72,7 +72,10 @@ public final class Tuple implements Comparable<Tuple> {
     }
 
     static @Nullable Object normal(@Nullable Object element) {
-        return element instanceof String || element instanceof Long || element instanceof Tuple
+        return element instanceof String
+                        || element instanceof Long
+                        || element instanceof Tuple
+                        || element instanceof UUID
                 ? element
                 : switch (element) {
                     case null -> null;
@@ -80,7 +83,7 @@ public final class Tuple implements Comparable<Tuple> {
                     case Short s -> (long) s;
                     case BigInteger big when big.bitLength() < Long.SIZE -> big.longValue();
                     case Boolean _, byte[] _, BigInteger _, Double _ -> element;
-                    case UUID _, CommitTimestamp _, CommitStamp _ -> element;
+                    case CommitTimestamp _, CommitStamp _ -> element;
                     default ->
                             throw new IllegalArgumentException(
                                     "not a tuple element: " + element.getClass());

@@ -108,14 +108,23 @@ public final class TupleEncoder {
     }
 
     void element(@Nullable Object element) {
+        // Until C2 has compiled it, a switch over types costs more than the encoding.
+        if (element instanceof String text) {
+            byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+            text(utf8, 0, utf8.length);
+        } else if (element instanceof Long number) {
+            integer(number);
+        } else {
+            other(element);
+        }
+    }
+
+    private void other(@Nullable Object element) {
         switch (element) {
             case null -> put(NULL);
             case Boolean flag -> put(flag ? TRUE : FALSE);
             case byte[] bytes -> escaped(BYTES, bytes, 0, bytes.length);
-            case String text -> {
-                byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-                text(utf8, 0, utf8.length);
-            }
+
             case Tuple nested -> {
                 beginNested();
                 tuple(nested);
@@ -131,7 +140,7 @@ public final class TupleEncoder {
                 eight(commitTimestamp.value());
             }
             case Double number -> real(number);
-            case Long number -> integer(number);
+
             case BigInteger number -> big(number);
             default -> {
                 put(STAMP);

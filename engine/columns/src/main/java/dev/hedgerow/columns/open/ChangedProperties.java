@@ -10,11 +10,16 @@ import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.ColumnView;
 import dev.hedgerow.schema.OpenValues;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +34,9 @@ final class ChangedProperties {
 
     /** Sorted. The later version has every column of the earlier one. */
     private final String[] names;
+
+    /** The names in UTF-8, once they were written. */
+    private final byte[] @Nullable [] encodedNames;
 
     private final Column[] oldColumns;
     private final Column[] newColumns;
@@ -47,7 +55,19 @@ final class ChangedProperties {
         names = after.columns().keySet().toArray(new String[0]);
         newColumns = after.columns().values().toArray(new Column[0]);
         oldColumns = new Column[names.length];
+        encodedNames = new byte[names.length][];
         Arrays.setAll(oldColumns, i -> before.columns().getOrDefault(names[i], NO_VALUES));
+    }
+
+    /** The properties that can differ; empty if one of them has no column of its own. */
+    Optional<Set<String>> written() {
+        return before.rest().equals(after.rest())
+                ? Optional.of(
+                        IntStream.range(0, names.length)
+                                .filter(i -> !oldColumns[i].equals(newColumns[i]))
+                                .mapToObj(i -> names[i])
+                                .collect(Collectors.toSet()))
+                : Optional.empty();
     }
 
     OpenValues.ByName before(int row) {
@@ -143,7 +163,12 @@ final class ChangedProperties {
                 if (!chunk.has(place)) {
                     continue;
                 }
-                out.name(names[i]);
+                byte[] name = encodedNames[i];
+                if (name == null) {
+                    name = names[i].getBytes(StandardCharsets.UTF_8);
+                    encodedNames[i] = name;
+                }
+                out.text(name, 0, name.length);
                 switch (chunk) {
                     case TextChunk texts ->
                             out.text(texts.utf8(), texts.from(place), texts.to(place));

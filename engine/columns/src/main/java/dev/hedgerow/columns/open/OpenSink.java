@@ -67,14 +67,27 @@ final class OpenSink implements ColumnSink {
 
     private Batch batch;
 
+    /**
+     * The names and identity parts of the last rows by their position, which the next row mostly
+     * repeats.
+     */
+    private final List<Text> recent = new ArrayList<>();
+
+    private List<String> lastIdentity = List.of();
+    private String joinedIdentity = "";
+
     // the current row
     private ByteBuffer labelSet = ByteBuffer.allocate(0);
     private final List<String> identity = new ArrayList<>();
-    private final Map<String, Object> properties = new LinkedHashMap<>();
-    private String name = "";
+    private final List<String> names = new ArrayList<>();
+    private final List<Object> values = new ArrayList<>();
+    private int texts;
     private UUID id = new UUID(0, 0);
     private int source;
     private int target;
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Text(byte[] utf8, String decoded) {}
 
     /** The numbers of a cluster's chunks, and the rows of the unfinished one. */
     private static final class Cluster {
@@ -163,10 +176,24 @@ final class OpenSink implements ColumnSink {
     public void text(int column, byte[] utf8, int from, int to) {
         switch (column) {
             case LABELS -> labelSet = LabelSets.append(labelSet, utf8, from, to);
-            case IDENTITY ->
-                    identity.add(new String(utf8, from, to - from, StandardCharsets.UTF_8));
-            default -> name = new String(utf8, from, to - from, StandardCharsets.UTF_8);
+            case IDENTITY -> identity.add(decode(utf8, from, to));
+            default -> names.add(decode(utf8, from, to));
         }
+    }
+
+    private String decode(byte[] utf8, int from, int to) {
+        if (texts == recent.size()) {
+            recent.add(new Text(new byte[0], ""));
+        }
+        byte[] known = recent.get(texts).utf8();
+        if (!Arrays.equals(known, 0, known.length, utf8, from, to)) {
+            recent.set(
+                    texts,
+                    new Text(
+                            Arrays.copyOfRange(utf8, from, to),
+                            new String(utf8, from, to - from, StandardCharsets.UTF_8)));
+        }
+        return recent.get(texts++).decoded();
     }
 
     @Override
@@ -175,7 +202,7 @@ final class OpenSink implements ColumnSink {
             case ID -> id = (UUID) value;
             case PROPERTIES -> {
                 Object visible = OpenValueMapper.visible(value);
-                properties.put(name, visible);
+                values.add(visible);
                 batch.bytes += ENTRY_BYTES + HeapSize.of(visible);
             }
             case SOURCE -> source = nodes.applyAsInt((UUID) value);
@@ -189,14 +216,19 @@ final class OpenSink implements ColumnSink {
         batch.bytes += ROW_BYTES + labelSet.position();
         labelSet.clear();
         int row = add(cluster(code), code);
-        if (!properties.isEmpty()) {
-            batch.properties.add(row, properties);
-            properties.clear();
+        for (int i = 0; i < names.size(); i++) {
+            batch.properties.put(row, names.get(i), values.get(i));
         }
+        names.clear();
+        values.clear();
+        texts = 0;
         if (!identity.isEmpty()) {
-            String parts = OpenTable.joined(identity);
-            batch.identities.put(row, parts);
-            batch.bytes += ENTRY_BYTES + HeapSize.of(parts);
+            if (!identity.equals(lastIdentity)) {
+                lastIdentity = new ArrayList<>(identity);
+                joinedIdentity = OpenTable.joined(identity);
+            }
+            batch.identities.put(row, joinedIdentity);
+            batch.bytes += ENTRY_BYTES + HeapSize.of(joinedIdentity);
             identity.clear();
         }
         if (batch.bytes > BATCH_BYTES) {
@@ -212,12 +244,12 @@ final class OpenSink implements ColumnSink {
         }
         Cluster cluster = settled[code];
         if (cluster == null) {
-            Set<String> names = labels.labels(code);
+            Set<String> own = labels.labels(code);
             String chosen =
                     hasEnds
                             ? OpenEditor.clusterOfRelationship(
-                                    names.iterator().next(), clusters.keySet())
-                            : OpenEditor.clusterOfNode(names, clusters.keySet(), counts[code]);
+                                    own.iterator().next(), clusters.keySet())
+                            : OpenEditor.clusterOfNode(own, clusters.keySet(), counts[code]);
             cluster = clusters.computeIfAbsent(chosen, _ -> new Cluster());
             // a label can still become frequent
             settled[code] = chosen.equals(OpenTableEditor.SHARED) ? null : cluster;

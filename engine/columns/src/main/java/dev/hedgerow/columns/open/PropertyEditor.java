@@ -127,7 +127,7 @@ final class PropertyEditor {
                         + (patches.containsKey(name) ? 0 : ValueSizes.ENTRY + ValueSizes.of(name));
     }
 
-    private @Nullable Object put(int row, String name, @Nullable Object value) {
+    @Nullable Object put(int row, String name, @Nullable Object value) {
         ColumnPatch patch = patches.get(name);
         if (patch == null
                 && (old.columns().containsKey(name)

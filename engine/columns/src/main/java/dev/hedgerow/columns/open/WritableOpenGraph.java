@@ -7,6 +7,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -60,6 +61,13 @@ public final class WritableOpenGraph implements WritableTables {
     @Override
     public List<EntityKey> touched() {
         return writer.written().keys(base, data.tables());
+    }
+
+    @Override
+    public Optional<ColumnUpdate> update(int rowsMin) {
+        return writer.written().size() < rowsMin
+                ? Optional.empty()
+                : writer.written().update(base, data.tables());
     }
 
     @Override

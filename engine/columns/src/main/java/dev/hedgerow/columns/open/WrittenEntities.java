@@ -3,7 +3,9 @@ package dev.hedgerow.columns.open;
 import dev.hedgerow.columns.chunk.ColumnPatch;
 import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import java.util.ArrayList;
@@ -95,6 +97,36 @@ final class WrittenEntities {
         return changes;
     }
 
+    /** Empty unless all rows are of one table, and have the same labels in both versions. */
+    Optional<ColumnUpdate> update(OpenTables before, OpenTables after) {
+        boolean isNode = !nodes.isEmpty();
+        if (!retired.isEmpty() || !of(!isNode).isEmpty()) {
+            return Optional.empty();
+        }
+        OpenTable old = before.table(isNode);
+        int[] rows = of(isNode).sortedRows();
+        for (int row : rows) {
+            if (!old.exists(row) || old.code(row) != after.table(isNode).code(row)) {
+                return Optional.empty();
+            }
+        }
+        EntityType type =
+                isNode
+                        ? after.schema().node(OpenRow.NODE).orElseThrow()
+                        : after.schema().edges().getFirst();
+        var difference = new Difference(before, after, isNode);
+        return difference
+                .properties
+                .written()
+                .map(names ->
+                        new ColumnUpdate(
+                                type,
+                                names,
+                                rows.length,
+                                i -> key(after, isNode, rows[i]),
+                                i -> difference.updated(rows[i])));
+    }
+
     private static Change retirement(OpenTables tables, UUID id) {
         return Change.of(
                 tables.schema(),
@@ -134,6 +166,14 @@ final class WrittenEntities {
             Optional<Map<Integer, Object>> was = values(old, oldRow, properties::before);
             Optional<Map<Integer, Object>> is = values(now, row, properties::after);
             return was.equals(is) ? null : Change.of(after.schema(), key, was, is);
+        }
+
+        /** The values of a row of which only properties can differ; null if none does. */
+        @Nullable Map<Integer, Object> updated(int row) {
+            OpenValues.ByName view = properties.after(row);
+            return properties.before(row).equals(view)
+                    ? null
+                    : values(now, row, _ -> view).orElseThrow();
         }
 
         /** A statement never changes the identity of a row. */

@@ -188,6 +188,9 @@ public final class Column {
 
     /** The values of one row of columns without nulls. */
     static List<Object> key(List<Column> columns, int row) {
+        if (columns.size() == 1) {
+            return List.of(Objects.requireNonNull(columns.getFirst().typed(row)));
+        }
         return columns.stream().map(each -> Objects.requireNonNull(each.typed(row))).toList();
     }
 

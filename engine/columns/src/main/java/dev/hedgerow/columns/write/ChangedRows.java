@@ -9,8 +9,10 @@ import dev.hedgerow.columns.table.GraphTables;
 import dev.hedgerow.columns.table.TableRow;
 import dev.hedgerow.columns.table.WrittenRows;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,6 +76,38 @@ final class ChangedRows {
                                     new Difference(before, after, isNode, place)::change));
         }
         return changes;
+    }
+
+    /** Empty unless all rows are of one table, and exist in both versions. */
+    Optional<ColumnUpdate> update(GraphTables before, GraphTables after) {
+        if (nodes.size() + relationships.size() != 1) {
+            return Optional.empty();
+        }
+        boolean isNode = !nodes.isEmpty();
+        Map.Entry<Integer, ColumnPatch> only = of(isNode).entrySet().iterator().next();
+        EntityTable old = before.table(isNode, only.getKey());
+        EntityTable now = after.table(isNode, only.getKey());
+        if (now.rows().size() != old.rows().size()
+                || now.rows().deleted() != old.rows().deleted()) {
+            return Optional.empty();
+        }
+        var properties = new HashSet<String>();
+        for (int i = 0; i < now.columns().size(); i++) {
+            if (!now.columns().get(i).equals(old.columns().get(i))) {
+                properties.add(now.type().properties().get(i).name());
+            }
+        }
+        int[] rows = only.getValue().sortedRows();
+        return Optional.of(
+                new ColumnUpdate(
+                        now.type(),
+                        properties,
+                        rows.length,
+                        i -> after.identity(now, rows[i]),
+                        i -> {
+                            var row = new TableRow(now, rows[i]);
+                            return new TableRow(old, rows[i]).equals(row) ? null : row;
+                        }));
     }
 
     /** Two versions of a table. */

@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -66,6 +67,11 @@ public final class WritableGraph implements WritableTables {
     @Override
     public List<Change> changes() {
         return changed.changes(base, tables, isCompact);
+    }
+
+    @Override
+    public Optional<ColumnUpdate> update(int rowsMin) {
+        return changed.size() < rowsMin ? Optional.empty() : changed.update(base, tables);
     }
 
     @Override

@@ -136,6 +136,7 @@ final class StoredGraph implements ScenarioGraph {
                                         schema,
                                         changes.version().epoch(),
                                         changes.rows(),
+                                        Optional.empty(),
                                         "",
                                         "test",
                                         Optional.empty()))

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Each entity that it touched, exclusively.
+ *   <li>The types of these entities, shared. A batch locks its type exclusively, and no rows
+ *       (intention locks: Gray et al., "Granularity of Locks", VLDB 1975).
  *   <li>The key of a node: shared for a new relationship, exclusively for its deletion.
  *   <li>Each pattern that a {@code MERGE} created, and each unique value that it took or gave up,
  *       exclusively.
@@ -30,6 +32,7 @@ final class LockRequests {
     private static final long KEY = 2;
     private static final long PATTERN = 3;
     private static final long UNIQUE = 4;
+    private static final long TYPE = 0;
 
     private LockRequests() {}
 
@@ -37,8 +40,14 @@ final class LockRequests {
     static List<Request> of(
             WritableVersion.Changes changes, List<Object> merged, List<UniqueClaims.Value> unique) {
         var requests = new ArrayList<Request>();
+        var types = new HashSet<String>();
         changes.touched()
-                .forEach(key -> requests.add(new Request(mix(ROW, hash(key)), false, key)));
+                .forEach(key -> {
+                    requests.add(new Request(mix(ROW, hash(key)), false, key));
+                    if (types.add(key.type())) {
+                        requests.add(ofType(key.type(), true));
+                    }
+                });
         var ends = new HashSet<EntityKey>();
         for (Change row : changes.rows()) {
             if (row instanceof Change.OfNode && row.kind() == Change.Kind.DELETED) {
@@ -61,6 +70,10 @@ final class LockRequests {
                                 "a unique value")));
         requests.sort(Comparator.comparingLong(Request::hash));
         return requests;
+    }
+
+    static Request ofType(String type, boolean isShared) {
+        return new Request(mix(TYPE, hash(type)), isShared, new LockTable.WholeType(type));
     }
 
     private static long hash(@Nullable Object value) {

@@ -76,6 +76,7 @@ public final class LockTable {
     private long sequence;
 
     private final Set<Owner> owners = new LinkedHashSet<>();
+    private int typeEntries;
     private int waiters;
     private long deadlocks;
 
@@ -86,6 +87,14 @@ public final class LockTable {
      * @param subject for messages
      */
     record Request(long hash, boolean isShared, Object subject) {}
+
+    /** The subject of an intention lock, which the statistics do not count. */
+    record WholeType(String name) {
+        @Override
+        public String toString() {
+            return "the type " + name;
+        }
+    }
 
     /** Comparable, so that a hash table stays fast with chosen collisions. */
     private record Name(Branch branch, long hash) implements Comparable<Name> {
@@ -114,12 +123,14 @@ public final class LockTable {
 
     private static final class Entry {
         private final Name name;
+        private final boolean isOfType;
         private final List<Owner> sharers = new ArrayList<>(0);
         private final List<Owner> queue = new ArrayList<>(0);
         private @Nullable Owner exclusive;
 
-        Entry(Name name) {
+        Entry(Name name, boolean isOfType) {
             this.name = name;
+            this.isOfType = isOfType;
         }
 
         boolean admits(Owner owner, boolean isShared) {
@@ -171,8 +182,9 @@ public final class LockTable {
     }
 
     public Queries.Transactions statistics() {
-        return locked(
-                () -> new Queries.Transactions(owners.size(), entries.size(), waiters, deadlocks));
+        return locked(() ->
+                new Queries.Transactions(
+                        owners.size(), entries.size() - typeEntries, waiters, deadlocks));
     }
 
     private <T> T locked(Supplier<T> work) {
@@ -206,6 +218,8 @@ public final class LockTable {
         /** The index of the first grant of the running statement. */
         private int statementStart;
 
+        private int typeGrants;
+
         /** The grants before this index are older than the snapshot. */
         private int grantsAtSnapshot;
 
@@ -224,7 +238,7 @@ public final class LockTable {
         private Holdings holdings() {
             List<Owner> holders = awaited == null ? List.of() : awaited.entry().holders();
             return new Holdings(
-                    grants.size(),
+                    grants.size() - typeGrants,
                     holders.stream().filter(each -> !equals(each)).map(each -> each.job).toList());
         }
 
@@ -274,7 +288,13 @@ public final class LockTable {
         }
 
         private Entry entry(Request request) {
-            return entries.computeIfAbsent(new Name(branch, request.hash()), Entry::new);
+            return entries.computeIfAbsent(
+                    new Name(branch, request.hash()),
+                    name -> {
+                        boolean isOfType = request.subject() instanceof WholeType;
+                        typeEntries += isOfType ? 1 : 0;
+                        return new Entry(name, isOfType);
+                    });
         }
 
         private boolean tryGrant(Entry entry, boolean isShared) {
@@ -290,6 +310,7 @@ public final class LockTable {
                 entry.exclusive = this;
             }
             grants.add(new Grant(entry, isShared));
+            typeGrants += entry.isOfType ? 1 : 0;
             return true;
         }
 
@@ -389,8 +410,10 @@ public final class LockTable {
          * Whether a commit that the snapshot lacks was made under a lock that was taken after it.
          *
          * @param base the commit of the snapshot
+         * @param countsBatches whether a batch in a locked type counts, although it can have
+         *     written other rows
          */
-        boolean isOutdated(CommitTimestamp base) {
+        boolean isOutdated(CommitTimestamp base, boolean countsBatches) {
             Predicate<@Nullable Commit> isMissing =
                     commit ->
                             commit != null
@@ -400,6 +423,9 @@ public final class LockTable {
                 assert statementStart <= grantsAtSnapshot && grantsAtSnapshot <= grants.size()
                         : "the locks of earlier statements are older than the snapshot";
                 for (Grant grant : grants.subList(grantsAtSnapshot, grants.size())) {
+                    if (grant.entry().isOfType && !countsBatches) {
+                        continue;
+                    }
                     Name name = grant.entry().name;
                     if (isMissing.test(lowWaterMark)
                             || isMissing.test(lastCommits.get(name.cacheKey(false)))
@@ -449,6 +475,7 @@ public final class LockTable {
             while (grants.size() > from) {
                 Grant grant = grants.removeLast();
                 Entry entry = grant.entry();
+                typeGrants -= entry.isOfType ? 1 : 0;
                 if (grant.isShared()) {
                     entry.sharers.remove(this);
                 } else {
@@ -483,6 +510,7 @@ public final class LockTable {
             }
         }
         if (entry.holders().isEmpty()) {
+            typeEntries -= entry.isOfType ? 1 : 0;
             entries.remove(entry.name);
         }
     }

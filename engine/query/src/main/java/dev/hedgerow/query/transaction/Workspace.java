@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.graph.ColumnUpdate;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -92,6 +93,12 @@ public final class Workspace implements AutoCloseable {
     private long prepaidBytes;
 
     private boolean wasRejected;
+
+    /** Only the first execution of an auto-commit statement may become a batch. */
+    private boolean mayBatch;
+
+    /** The changes of that execution, in place of {@link #writes}. */
+    private Optional<ColumnUpdate.Encoded> batch = Optional.empty();
 
     /** What all transactions of a node use. */
     public record Shared(
@@ -260,6 +267,33 @@ public final class Workspace implements AutoCloseable {
         return draft.result();
     }
 
+    /**
+     * Ends an execution. A bulk update becomes a batch if no other transaction has a lock in its
+     * type.
+     */
+    public WritableVersion.Changes finish(WritableVersion statement) {
+        if (!mayBatch) {
+            return statement.finish();
+        }
+        mayBatch = false;
+        return statement.finish(
+                graph.batchRowsMin(),
+                update -> {
+                    batch =
+                            graph.encode(branch.name(), current().schema().version(), update)
+                                    .filter(each ->
+                                            locks.tryLock(
+                                                    List.of(
+                                                            LockRequests.ofType(
+                                                                    each.typeName(), false))));
+                    if (batch.isPresent()) {
+                        memory.reserve((long) ENTRY_BYTES * update.size());
+                        draftBytes += (long) ENTRY_BYTES * update.size();
+                    }
+                    return batch.isPresent();
+                });
+    }
+
     /** Returns the memory of a result that the client has read. */
     public void release(long bytes) {
         memory.release(bytes);
@@ -286,7 +320,8 @@ public final class Workspace implements AutoCloseable {
                 deferredLocks = requests;
                 return Optional.empty();
             }
-            if (!locks.isOutdated(current().commit())) {
+            // The lock of a type is too coarse to say that a batch is outdated; its commit does.
+            if (batch.isPresent() || !locks.isOutdated(current().commit(), !isSnapshotFixed())) {
                 return Optional.of(draft);
             }
             if (isSnapshotFixed()) {
@@ -309,7 +344,7 @@ public final class Workspace implements AutoCloseable {
                         + (long) ENTRY_BYTES
                                 * (requests.size() + (isSerializable ? changes.reads().size() : 0));
         memory.reserve(bytes);
-        draftBytes = bytes;
+        draftBytes += bytes;
         return requests;
     }
 
@@ -342,6 +377,7 @@ public final class Workspace implements AutoCloseable {
      */
     public <T> Outcome<T> runAndCommit(
             Supplier<Draft<T>> execution, Supplier<Signature> signature, WaitLimit limit) {
+        mayBatch = true;
         return shared.retries()
                 .run(
                         branch,
@@ -364,6 +400,14 @@ public final class Workspace implements AutoCloseable {
                         });
     }
 
+    /** After a conflict, the statement runs again with row locks, which guarantee its progress. */
+    private void dropBatch() {
+        if (batch.isPresent()) {
+            batch = Optional.empty();
+            locks.releaseStatementLocks();
+        }
+    }
+
     private <T> WriteAttempt<Outcome<T>> autoCommitAttempt(
             Draft<T> draft, Supplier<Signature> signature) {
         return switch (draft) {
@@ -371,7 +415,8 @@ public final class Workspace implements AutoCloseable {
                     WriteAttempt.done(new Outcome<>(result, Optional.of(commit)));
             case Draft.Executed<T> executed -> {
                 accept(executed);
-                yield writes.size() == 0 && !isSerializable
+                yield batch.map(ColumnUpdate.Encoded::changes).orElseGet(writes::size) == 0
+                                && !isSerializable
                         ? WriteAttempt.done(new Outcome<>(draft.result(), nothingToCommit()))
                         : commitAttempt(
                                 signature.get(),
@@ -398,7 +443,13 @@ public final class Workspace implements AutoCloseable {
                         ? ReadSet.union(reads)
                         : writes.asReadSet(current().schema(), current().commit());
         return new WriteAttempt<>(
-                read::touchedTypes, writes.types(), () -> tryCommit(signature, read).map(result));
+                read::touchedTypes,
+                batch.map(each -> Set.of(each.typeName())).orElseGet(writes::types),
+                () -> {
+                    Optional<Committed> commit = tryCommit(signature, read);
+                    dropBatch();
+                    return commit.map(result);
+                });
     }
 
     /**
@@ -457,6 +508,7 @@ public final class Workspace implements AutoCloseable {
                         current().schema().version(),
                         current().epoch(),
                         writes.rows(),
+                        batch,
                         author.message(),
                         author.actor(),
                         author.idempotencyKey());

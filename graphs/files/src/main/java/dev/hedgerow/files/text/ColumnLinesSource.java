@@ -34,6 +34,9 @@ public final class ColumnLinesSource extends BatchSource {
 
     private static final int NANOS_PER_MICRO = 1_000;
 
+    /** What malformed UTF-8 becomes. Only a line with it needs the slower, strict decoder. */
+    private static final int REPLACEMENT = 0xFFFD;
+
     private final Input input;
     private final Times times;
     private final Lines lines;
@@ -73,11 +76,14 @@ public final class ColumnLinesSource extends BatchSource {
             throw new IllegalArgumentException(
                     "it is longer than %d bytes".formatted(JsonLines.MAX_LINE_BYTES));
         }
-        var text =
-                StandardCharsets.UTF_8
-                        .newDecoder()
-                        .decode(ByteBuffer.wrap(lines.bytes(), 0, lines.length()));
-        return switch (JsonTreeParser.parse(place, text.toString(), false)) {
+        var text = new String(lines.bytes(), 0, lines.length(), StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) >= 0) {
+            var _ =
+                    StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(lines.bytes(), 0, lines.length()));
+        }
+        return switch (JsonTreeParser.parse(place, text, false)) {
             case JsonTreeParser.Parsed parsed -> parsed.members();
             case JsonTreeParser.Refused(Violation violation) ->
                     throw new IllegalArgumentException(violation.problem());

@@ -182,8 +182,9 @@ public final class JsonTreeParser {
     }
 
     private @Nullable String elements(List<@Nullable Object> list) {
+        Consumer<@Nullable Object> add = list::add;
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            var problem = value(list::add);
+            var problem = value(add);
             if (problem != null) {
                 return problem;
             }

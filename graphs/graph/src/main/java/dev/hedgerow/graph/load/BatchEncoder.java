@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * mutation, which reports all its problems.
  */
 public final class BatchEncoder {
-    /** The validator estimates a row at up to four times its size. */
-    private static final int ROW_BYTES_MAX = RowCheck.ROW_BYTES_MAX / 5;
 
     /** Only a huge row makes a batch this large, and its elements would be further copies. */
     private static final int BATCH_BYTES_MAX = 4 * RowBatch.BYTES;
@@ -175,7 +173,7 @@ public final class BatchEncoder {
         }
         byte[] key = out.bytes();
         writeContent(row, isPart);
-        if (out.length() > ROW_BYTES_MAX) {
+        if (out.length() > RowCheck.UNCHECKED_BYTES) {
             return false;
         }
         sorter.add(

@@ -16,10 +16,10 @@ import dev.hedgerow.store.ExternalSorter;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +36,17 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 public final class BulkUniqueCheck implements AutoCloseable {
+    private static final byte CLAIM = 1;
+    private static final int ENTITY = 1 + Integer.BYTES;
+
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final Violations violations;
     private final ExternalSorter sorter;
     private final SortedLookup stored;
+
+    /** Those of the added rows, which all belong to one load. */
+    private SourceLocations locations = new SourceLocations();
 
     /** The constraints whose stored entries are ignored, because {@link #rebuild} replaces them. */
     private final Set<ConstraintId> rebuilt = new HashSet<>();
@@ -69,24 +75,45 @@ public final class BulkUniqueCheck implements AutoCloseable {
         ConstraintId constraint() {
             return new ConstraintId(type, values.number(0));
         }
+    }
 
-        byte[] key() {
-            return Tuple.of(type).with(values).encode();
-        }
+    /**
+     * A record has the key of the entry, and the value {@code [1 B claim][4 B
+     * length][entity][location]}.
+     */
+    private void add(byte[] key, boolean isClaim, byte[] entity, byte[] location) {
+        sorter.add(
+                key,
+                ByteBuffer.allocate(ENTITY + entity.length + location.length)
+                        .put(isClaim ? CLAIM : 0)
+                        .putInt(entity.length)
+                        .put(entity)
+                        .put(location)
+                        .array());
+    }
 
-        byte[] value() {
-            return Tuple.of(isClaim, entity, location).encode();
-        }
+    private static byte[] entity(KeyedBytes record) {
+        return Arrays.copyOfRange(
+                record.value(), ENTITY, ENTITY + ByteBuffer.wrap(record.value()).getInt(1));
+    }
 
-        static ValueUse read(KeyedBytes record) {
-            Tuple key = Tuple.decode(record.key());
-            Tuple value = Tuple.decode(record.value());
-            return new ValueUse(
-                    Math.toIntExact(key.number(0)),
-                    key.from(1),
-                    value.bool(0),
-                    value.tuple(1),
-                    value.string(2));
+    private ValueUse decode(KeyedBytes record) {
+        Tuple key = Tuple.decode(record.key());
+        byte[] value = record.value();
+        byte[] entity = entity(record);
+        return new ValueUse(
+                Math.toIntExact(key.number(0)),
+                key.from(1),
+                value[0] == CLAIM,
+                Tuple.decode(entity),
+                locations.decode(value, ENTITY + entity.length, value.length));
+    }
+
+    /** Claims the unique value of a {@linkplain LoadedRow#validated validated} row. */
+    void addValidated(LoadedRow row) {
+        byte[] values = row.unique();
+        if (values.length > 0) {
+            add(row, values, true);
         }
     }
 
@@ -97,7 +124,7 @@ public final class BulkUniqueCheck implements AutoCloseable {
             @Nullable Map<Integer, Object> after) {
         TypeRowCodec type = row.type().rows();
         for (Constraint.Unique unique : type.uniques()) {
-            change(row, ref, type.unique(unique, ref, before), type.unique(unique, ref, after));
+            change(row, type.unique(unique, ref, before), type.unique(unique, ref, after));
         }
     }
 
@@ -111,16 +138,15 @@ public final class BulkUniqueCheck implements AutoCloseable {
         for (Constraint.Unique unique : change.uniques().keySet()) {
             change(
                     row,
-                    ref,
                     change.held(branchOverlay, unique, ref, before),
                     after.flatMap(prepared -> prepared.unique(unique, ref)));
         }
     }
 
-    private void change(LoadedRow row, Ref ref, Optional<Tuple> old, Optional<Tuple> now) {
+    private void change(LoadedRow row, Optional<Tuple> old, Optional<Tuple> now) {
         if (!old.equals(now)) {
-            old.ifPresent(values -> add(row, ref, values, false));
-            now.ifPresent(values -> add(row, ref, values, true));
+            old.ifPresent(values -> add(row, values.encode(), false));
+            now.ifPresent(values -> add(row, values.encode(), true));
         }
     }
 
@@ -138,34 +164,45 @@ public final class BulkUniqueCheck implements AutoCloseable {
         for (Entry entry : branchOverlay.scan(space -> space.rows(type.type()))) {
             Ref ref = GraphKeys.ref(type.type(), entry.key());
             type.unique(unique, ref, type.decode(entry.value()))
-                    .map(values ->
-                            new ValueUse(
-                                    number, values, true, ref.tuple(), LoadedRow.MERGE_LOCATION))
-                    .ifPresent(claim -> sorter.add(claim.key(), claim.value()));
+                    .ifPresent(values ->
+                            add(
+                                    Tuple.of(number).with(values).encode(),
+                                    true,
+                                    ref.tuple().encode(),
+                                    LoadedRow.mergeLocation()));
         }
     }
 
-    private void add(LoadedRow row, Ref ref, Tuple values, boolean isClaim) {
-        var use = new ValueUse(ref.type(), values, isClaim, ref.tuple(), row.location());
-        sorter.add(use.key(), use.value());
+    private void add(LoadedRow row, byte[] values, boolean isClaim) {
+        locations = row.type().locations();
+        byte[] type = row.type().number();
+        byte[] key = Arrays.copyOf(type, type.length + values.length);
+        System.arraycopy(values, 0, key, type.length, values.length);
+        add(key, isClaim, row.ownKey(), row.encodedLocation());
     }
 
     /** Checks and writes everything that was added. */
     public void write(BulkLoadSink target) {
-        Iterator<KeyedBytes> sorted = sorter.sorted();
-        var ofValue = new ArrayList<ValueUse>();
-        byte[] key = {};
-        while (sorted.hasNext()) {
-            KeyedBytes next = sorted.next();
-            if (!ofValue.isEmpty() && !Arrays.equals(key, next.key())) {
-                decideValue(target, key, ofValue);
-                ofValue.clear();
+        var sorted = new PeekingCursor(sorter.sorted());
+        Key prefix = branchOverlay.space().uniquePrefix();
+        var ofValue = new ArrayList<KeyedBytes>();
+        for (KeyedBytes first = sorted.peek(); first != null; first = sorted.peek()) {
+            byte[] key = first.key();
+            ofValue.clear();
+            for (KeyedBytes next = first;
+                    next != null && Arrays.equals(next.key(), key);
+                    next = sorted.peek()) {
+                ofValue.add(next);
+                sorted.next();
             }
-            key = next.key();
-            ofValue.add(ValueUse.read(next));
-        }
-        if (!ofValue.isEmpty()) {
-            decideValue(target, key, ofValue);
+            // Nearly every value is free and claimed once, which needs no decoding.
+            if (ofValue.size() == 1
+                    && first.value()[0] == CLAIM
+                    && stored.get(key, 0, key.length).isEmpty()) {
+                target.put(prefix.with(key, 0, key.length), entity(first));
+            } else {
+                decideValue(target, key, ofValue.stream().map(this::decode).toList());
+            }
         }
     }
 

@@ -40,10 +40,12 @@ public final class IndexedRowWriter {
 
     /** Whether the rows of the type need nothing but {@link #plain}. */
     public boolean isPlain(TypeRowCodec type) {
-        return !type.isDerived()
-                && !type.isOpen()
-                && !owned.covers(type.type())
-                && pending.of(type.type().number()) == null;
+        return !type.isDerived() && !type.isOpen() && hasOnlySchemaRules(type);
+    }
+
+    /** Whether neither a source nor a pending schema restricts the type. */
+    boolean hasOnlySchemaRules(TypeRowCodec type) {
+        return !owned.covers(type.type()) && pending.of(type.type().number()) == null;
     }
 
     /** Writes a row that has no index entries. */

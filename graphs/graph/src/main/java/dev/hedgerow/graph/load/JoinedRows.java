@@ -13,6 +13,8 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.RowCheck;
@@ -23,8 +25,11 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +39,6 @@ import org.jspecify.annotations.Nullable;
  * label.
  */
 public final class JoinedRows implements AutoCloseable {
-    /**
-     * The validator estimates a row at up to four times its size, so a smaller one is surely valid.
-     */
-    private static final int UNCHECKED_BYTES = RowCheck.ROW_BYTES_MAX / 5;
 
     /** The location of what a sync deletes. */
     static final byte[] SYNC = SourceLocations.encode("sync");
@@ -55,8 +56,23 @@ public final class JoinedRows implements AutoCloseable {
     private final NewEntities created;
     private final Counts.Tally counts = new Counts.Tally();
 
-    // Nearly all new entities of a table have the same identity.
-    private final IdentityHashMap<TableShape, List<String>> patterns = new IdentityHashMap<>();
+    private final IdentityHashMap<TableShape, Template> templates = new IdentityHashMap<>();
+
+    /**
+     * What the new entities of a table have in common.
+     *
+     * @param merged the identity by which the join has looked for them
+     * @param isPlain whether no constraint looks at more than the key, so that the cells stay
+     *     encoded
+     * @param byKey creates plain nodes that have a key
+     * @param unique the number of the constraint on the key, if there is one
+     */
+    private record Template(
+            List<String> labels,
+            List<String> merged,
+            boolean isPlain,
+            @Nullable BiFunction<String, OpenValues.ByName, OpenRow> byKey,
+            Optional<Integer> unique) {}
 
     JoinedRows(
             TableLoad tables,
@@ -107,14 +123,91 @@ public final class JoinedRows implements AutoCloseable {
             Predicate<UUID> isTaken,
             byte[] location) {
 
-        List<String> merged =
-                pattern == null
-                        ? List.of()
-                        : patterns.computeIfAbsent(
-                                shape, _ -> OpenRow.identity(List.of(shape.name()), pattern));
-        OpenRow row = created.create(List.of(shape.name()), merged, properties, ends, isTaken);
-        put(Change.Kind.INSERTED, row, ends, location);
+        Template template = template(shape, pattern);
+        OpenRow row =
+                created.create(template.labels(), template.merged(), properties, ends, isTaken);
+        if (template.isPlain() && template.unique().isEmpty()) {
+            putValidated(row, ends, Tuple.of(), location);
+        } else {
+            put(Change.Kind.INSERTED, row, ends, location);
+        }
         return row.id();
+    }
+
+    /** The same for a node with a key, whose value the caller has without decoding the cells. */
+    UUID insertNode(
+            TableShape shape,
+            OpenValues.ByName properties,
+            String key,
+            KeyValue value,
+            byte[] location) {
+        Template template = template(shape, List.of(key));
+        if (template.byKey() == null) {
+            return insert(shape, properties, List.of(), List.of(key), _ -> false, location);
+        }
+        String exact =
+                shape.inferred().isEmpty()
+                        ? value.exact()
+                        : OpenValues.canonical(Objects.requireNonNull(properties.get(key)));
+        OpenRow row = template.byKey().apply(exact, properties);
+        putValidated(
+                row,
+                List.of(),
+                template.unique().isEmpty()
+                        ? Tuple.of()
+                        : Tuple.of((long) template.unique().get(), exact),
+                location);
+        return row.id();
+    }
+
+    private void putValidated(OpenRow row, List<UUID> ends, Tuple unique, byte[] location) {
+        rows.add(
+                LoadedRow.key(created.ref(row, ends)),
+                LoadedRow.validated(location, unique, encode(row, ends, location)));
+        count(row, Change.Kind.INSERTED);
+    }
+
+    private Template template(TableShape shape, @Nullable List<String> pattern) {
+        Template known = templates.get(shape);
+        return known != null
+                ? known
+                : templates.computeIfAbsent(shape, _ -> newTemplate(shape, pattern));
+    }
+
+    private Template newTemplate(TableShape shape, @Nullable List<String> pattern) {
+        TypeRowCodec codec = shape.isOfNodes() ? nodes : relationships;
+        List<String> labels = List.of(shape.name());
+        List<LabelRule> rules =
+                codec.constraints().stream()
+                        .filter(rule -> rule.label().equals(shape.name()))
+                        .toList();
+        boolean isPlain =
+                tables.rows() >= limits.bulkRows()
+                        && codec.indexes().isEmpty()
+                        && rules.size() <= 1
+                        && rules.stream()
+                                .allMatch(rule ->
+                                        rule.kind().isUnique()
+                                                && rule.properties().equals(pattern));
+        return new Template(
+                labels,
+                pattern == null ? List.of() : OpenRow.identity(labels, pattern),
+                isPlain,
+                isPlain && shape.isOfNodes() && pattern != null
+                        ? created.nodes(shape.name(), pattern.getFirst())
+                        : null,
+                codec.uniques().stream()
+                        .filter(each -> each.columns().rule().filter(rules::contains).isPresent())
+                        .map(Constraint.Unique::number)
+                        .findFirst());
+    }
+
+    private byte[] encode(OpenRow row, List<UUID> ends, byte[] location) {
+        return encode(
+                ends.isEmpty() ? nodes : relationships,
+                row.values(ends.isEmpty()),
+                () -> text(location),
+                violations);
     }
 
     /** Adds one of several relationships with the same ends and no key. */
@@ -147,8 +240,7 @@ public final class JoinedRows implements AutoCloseable {
     }
 
     private void put(Change.Kind kind, OpenRow row, List<UUID> ends, byte[] location) {
-        TypeRowCodec codec = ends.isEmpty() ? nodes : relationships;
-        byte[] stored = encode(codec, row.values(ends.isEmpty()), () -> text(location), violations);
+        byte[] stored = encode(row, ends, location);
         RowOperation op = kind == Change.Kind.INSERTED ? RowOperation.INSERT : RowOperation.UPSERT;
         rows.add(
                 LoadedRow.key(created.ref(row, ends)),
@@ -164,7 +256,7 @@ public final class JoinedRows implements AutoCloseable {
             Violations violations) {
         byte[] stored = type.encode(values);
         boolean isDoubtful =
-                stored.length > UNCHECKED_BYTES
+                stored.length > RowCheck.UNCHECKED_BYTES
                         || (!type.isOpen()
                                 && type.type().properties().stream()
                                         .anyMatch(each ->

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param isUntyped whether it is a field of a text file
  */
 record KeyValue(String canonical, @Nullable String text, boolean isUntyped) {
+
     static KeyValue of(Object value, boolean isUntyped) {
         if (!(value instanceof String text)) {
             return new KeyValue(OpenValues.canonical(value), null, false);
@@ -25,6 +26,11 @@ record KeyValue(String canonical, @Nullable String text, boolean isUntyped) {
                 OpenValues.canonical(shown instanceof List || shown instanceof Map ? text : shown),
                 text,
                 isUntyped);
+    }
+
+    /** The canonical form of the value itself, unless it {@link #isUntyped}. */
+    String exact() {
+        return text == null ? canonical : OpenValues.canonical(text);
     }
 
     /** Whether it finds an entity with a key of the same {@link #canonical} text. */

@@ -217,6 +217,11 @@ final class LoadWriter implements AutoCloseable {
             rowWriter.plain(row, kind);
             return kind;
         }
+        if (isNew && row.isValidated() && rowWriter.hasOnlySchemaRules(type)) {
+            rowWriter.plain(row, kind);
+            uniques.addValidated(row);
+            return kind;
+        }
         Map<Integer, Object> after = type.decode(row.row());
         Map<Integer, Object> before =
                 match.before().map(entry -> type.decode(entry.value())).orElse(null);

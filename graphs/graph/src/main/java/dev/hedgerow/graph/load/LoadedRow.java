@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Keys are tuples, so nodes sort before edges, and edges by source. Only a conditional row has a
  * version. Only a <i>partial</i> row, which leaves other properties as they are stored, has the
- * tuple with the numbers of its properties.
+ * tuple with the numbers of its properties. In its place, a {@linkplain #validated validated} row
+ * has its unique entry.
  *
  * <p>The first byte has two meanings. In a load it holds what the input asks for, such as {@link
  * #mustBeAbsent}, and {@link LoadWriter} finds out what that changes. In a merge it holds the
@@ -56,6 +57,7 @@ public final class LoadedRow {
     private static final int COMPLETE = 32;
 
     private static final int REFUSED = 64;
+    private static final int VALIDATED = 128;
 
     // A row of a merge has its result instead of the flags.
     private static final byte INSERTED = 0x40;
@@ -84,13 +86,11 @@ public final class LoadedRow {
     }
 
     public static byte[] key(Ref ref) {
-        return switch (ref) {
-            case NodeRef node -> Tuple.of(LoadedType.NODE, node.type()).with(node.key()).encode();
-            case EdgeRef edge ->
-                    Tuple.of(LoadedType.EDGE, edge.type(), edge.from(), edge.to())
-                            .with(edge.key())
-                            .encode();
-        };
+        var key = new TupleWriter();
+        key.integer(ref instanceof NodeRef ? LoadedType.NODE : LoadedType.EDGE);
+        key.integer(ref.type());
+        key.elements(ref.tuple());
+        return key.bytes();
     }
 
     /** The value of a row of a load. A row that has every property is stored as a complete row. */
@@ -139,6 +139,29 @@ public final class LoadedRow {
                 location,
                 Optional.empty(),
                 content);
+    }
+
+    /**
+     * The value of a new row that needs no decoding, because only its uniqueness is left to check.
+     *
+     * @param unique the number of its only unique constraint, and its values; empty if it has none
+     */
+    static byte[] validated(byte[] location, Tuple unique, byte[] row) {
+        var content = new TupleWriter();
+        content.element(unique);
+        content.encoded(row, 0, row.length);
+        return value(MUST_BE_ABSENT | VALIDATED, location, Optional.empty(), content.bytes());
+    }
+
+    /** For a load: whether the row is from {@link #validated}. */
+    boolean isValidated() {
+        return value[0] == (byte) (MUST_BE_ABSENT | VALIDATED);
+    }
+
+    /** For a validated row: its unique entry, encoded. */
+    byte[] unique() {
+        return Arrays.copyOfRange(
+                value, contentOffset() + 1, Tuple.end(value, contentOffset()) - 1);
     }
 
     /** Whether a row with this many properties keeps some values of the stored one. */
@@ -284,7 +307,7 @@ public final class LoadedRow {
     public byte[] row() {
         return Arrays.copyOfRange(
                 value,
-                isPartial() ? Tuple.end(value, contentOffset()) : contentOffset(),
+                isPartial() || isValidated() ? Tuple.end(value, contentOffset()) : contentOffset(),
                 value.length);
     }
 

@@ -35,6 +35,7 @@ import dev.hedgerow.graph.write.ReadCheck;
 import dev.hedgerow.graph.write.RowValidator;
 import dev.hedgerow.graph.write.TypedRow;
 import dev.hedgerow.graph.write.TypedRows;
+import dev.hedgerow.graph.write.UpdateBatch;
 import dev.hedgerow.graph.write.Writer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -157,6 +158,10 @@ public final class Loader {
         RowMapper rowMapper = graphContext.rows(write.schemaVersion());
         try (var input = new Input(request, Optional.of(write.statement()), rowMapper, false)) {
             input.epoch = OptionalLong.of(write.epoch());
+            if (write.batch().isPresent()) {
+                return committer.commit(
+                        input.commit(), write.schemaVersion(), (UpdateBatch) write.batch().get());
+            }
             write.changes().forEach(input::add);
             return write(input);
         } catch (Committer.SchemaChanged moved) {

@@ -203,9 +203,11 @@ final class NodeJoin {
                 }
                 mentions.next();
             }
-            candidates.stream()
-                    .filter(each -> each.row == null)
-                    .forEach(each -> removeLabelIfSynced(label, each.id));
+            for (Candidate each : candidates) {
+                if (each.row == null) {
+                    removeLabelIfSynced(label, each.id);
+                }
+            }
         }
         for (KeyedBytes node = nodes.peek(); node != null; node = nodes.peek()) {
             removeLabelIfSynced(node);
@@ -261,28 +263,19 @@ final class NodeJoin {
         if (found.isEmpty()) {
             OpenValues.ByName properties =
                     out.tables.properties(shape, TableShape.decode(row.cells()));
-            UUID id =
-                    out.insert(
-                            shape,
-                            properties,
-                            List.of(),
-                            label.key().map(List::of).orElse(null),
-                            _ -> false,
-                            row.location());
-            label.key()
-                    .ifPresent(key -> {
-                        candidates.add(
-                                new Candidate(
-                                        id,
-                                        new KeyValue(
-                                                "",
-                                                properties.get(key) instanceof String text
-                                                        ? text
-                                                        : null,
-                                                false),
-                                        true));
-                        candidates.getLast().row = row;
-                    });
+            if (label.key().isEmpty()) {
+                var _ = out.insert(shape, properties, List.of(), null, _ -> false, row.location());
+                return;
+            }
+            String key = label.key().get();
+            UUID id = out.insertNode(shape, properties, key, row.key(), row.location());
+            Object value = shape.inferred().isPresent() ? properties.get(key) : row.key().text();
+            candidates.add(
+                    new Candidate(
+                            id,
+                            new KeyValue("", value instanceof String text ? text : null, false),
+                            true));
+            candidates.getLast().row = row;
             return;
         }
         Candidate node = found.getFirst();

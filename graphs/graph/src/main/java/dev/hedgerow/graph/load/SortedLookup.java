@@ -27,6 +27,9 @@ public final class SortedLookup {
     private final Function<BranchKeys, Key> prefix;
     private final Map<Long, Cursor> cursors = new HashMap<>();
 
+    /** That of the first layer that was read. A first load exhausts it at once. */
+    private @Nullable Cursor top;
+
     /**
      * @param prefix of the keys
      */
@@ -37,15 +40,22 @@ public final class SortedLookup {
 
     /** The entry of an encoded key. Keys must be requested in ascending order. */
     public Optional<Entry> get(byte[] encoded, int from, int to) {
+        if (!branchOverlay.hasAncestors() && top != null && top.isExhausted()) {
+            return Optional.empty();
+        }
         return branchOverlay.get(
                 space -> prefix.apply(space).with(encoded, from, to),
                 layer -> cursor(layer).get(encoded, from, to));
     }
 
     private Cursor cursor(Layer layer) {
-        return cursors.computeIfAbsent(
-                layer.space().branch(),
-                _ -> new Cursor(layer.reader(), prefix.apply(layer.space())));
+        Cursor cursor = cursors.get(layer.space().branch());
+        if (cursor == null) {
+            cursor = new Cursor(layer.reader(), prefix.apply(layer.space()));
+            cursors.put(layer.space().branch(), cursor);
+            top = top == null ? cursor : top;
+        }
+        return cursor;
     }
 
     /** The position in one layer. */
@@ -66,7 +76,7 @@ public final class SortedLookup {
         }
 
         Optional<Entry> get(byte[] encoded, int from, int to) {
-            if (at == page.size() && complete) {
+            if (isExhausted()) {
                 return Optional.empty();
             }
             Key requested = prefix.with(encoded, from, to);
@@ -84,6 +94,10 @@ public final class SortedLookup {
                 return Optional.of(page.get(at));
             }
             return Optional.empty();
+        }
+
+        boolean isExhausted() {
+            return at == page.size() && complete;
         }
 
         private void read(Key first) {

@@ -267,8 +267,9 @@ final class TableLoad implements AutoCloseable {
                     "leave the row out");
             return Optional.empty();
         }
-        return Optional.ofNullable(cell)
-                .map(value -> KeyValue.of(value, tables.textFiles().contains(batch.file())));
+        return cell == null
+                ? Optional.empty()
+                : Optional.of(KeyValue.of(cell, tables.textFiles().contains(batch.file())));
     }
 
     private void addNode(RowBatch batch, int row, int number, int file, @Nullable Object[] cells) {
@@ -278,16 +279,17 @@ final class TableLoad implements AutoCloseable {
                 label.key().isEmpty()
                         ? Optional.of(KeyValue.of("", false))
                         : key(batch, row, shape, label.key().get(), cells);
-        key.ifPresent(value ->
-                add(
-                        label,
-                        new Mention(
-                                number,
-                                file,
-                                batch.lines()[row],
-                                value,
-                                shape.encode(cells),
-                                Mention.NODE)));
+        if (key.isPresent()) {
+            add(
+                    label,
+                    new Mention(
+                            number,
+                            file,
+                            batch.lines()[row],
+                            key.get(),
+                            shape.encode(cells),
+                            Mention.NODE));
+        }
     }
 
     private Optional<KeyValue> key(
@@ -528,6 +530,11 @@ final class TableLoad implements AutoCloseable {
         return List.copyOf(labels.values());
     }
 
+    /** The number of nodes and relationships that were read. */
+    long rows() {
+        return keys - relationships;
+    }
+
     boolean hasAllProbes() {
         return keys <= PROBES_MAX;
     }
@@ -565,6 +572,9 @@ final class TableLoad implements AutoCloseable {
 
     /** The properties in the cells of a row. */
     OpenValues.ByName properties(TableShape shape, OpenValues.ByName cells) {
+        if (shape.inferred().isEmpty()) {
+            return cells;
+        }
         return shape.properties(
                 cells,
                 declared.computeIfAbsent(

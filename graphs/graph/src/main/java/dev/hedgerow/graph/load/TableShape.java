@@ -3,8 +3,7 @@ package dev.hedgerow.graph.load;
 import dev.hedgerow.files.RawVector;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.TextValues;
-import dev.hedgerow.schema.ValueType;
-import dev.hedgerow.schema.Values;
+import dev.hedgerow.store.TupleWriter;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,7 +29,6 @@ record TableShape(
         List<String> ends,
         List<String> columns,
         Optional<List<TextValues.Column>> inferred) {
-    private static final ValueType MAP = new ValueType.OpenMap();
 
     boolean isOfNodes() {
         return ends.isEmpty();
@@ -52,35 +50,33 @@ record TableShape(
 
     /** The cells of a row by column, and then encoded. The columns are sorted. */
     byte[] encode(@Nullable Object[] cells) {
-        var names = new String[cells.length];
-        var values = new Object[cells.length];
-        int size = 0;
+        var out = new TupleWriter();
+        var encoder = new OpenValues.Encoder(out);
+        out.beginNested();
         for (int i = 0; i < cells.length; i++) {
             Object cell = cells[i];
             if (cell != null) {
-                names[size] = columns.get(i);
-                values[size++] = cell;
+                encoder.name(columns.get(i));
+                encoder.value(cell);
             }
         }
-        return Values.encode(OpenValues.ByName.ofSorted(names, values, size));
+        out.endNested();
+        return out.bytes();
     }
 
+    /** The result decodes the cells only if a value is read. */
     static OpenValues.ByName decode(byte[] cells) {
-        return (OpenValues.ByName) Values.decode(MAP, cells);
+        return new OpenValues.Encoded(cells);
     }
 
     /**
-     * The properties of a row, once all rows are read.
+     * The properties of a row of a text file, once all rows are read.
      *
      * @param declared by property, the type that a constraint demands
      */
     OpenValues.ByName properties(OpenValues.ByName cells, Map<String, String> declared) {
-        return inferred.isEmpty()
-                ? cells
-                : cells.map((column, cell) ->
-                        cell instanceof String text
-                                ? parsed(column, text, declared.get(column))
-                                : cell);
+        return cells.map((column, cell) ->
+                cell instanceof String text ? parsed(column, text, declared.get(column)) : cell);
     }
 
     private Object parsed(String column, String text, @Nullable String type) {

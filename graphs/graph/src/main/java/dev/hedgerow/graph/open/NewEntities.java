@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Gives new entities of an open graph ids on which branches agree. Not thread-safe. */
@@ -98,6 +100,25 @@ public final class NewEntities {
             }
         }
         return new OpenRow(ids.uuid(), labels, List.of(), properties);
+    }
+
+    /**
+     * Does what {@link #create} does for many nodes that were not found by a key, if no constraint
+     * names another property.
+     *
+     * @return a function of the canonical key and all properties
+     */
+    public BiFunction<String, OpenValues.ByName, OpenRow> nodes(String label, String key) {
+        List<String> labels = List.of(label);
+        List<String> merged = OpenRow.identity(labels, List.of(key));
+        List<String> identity = List.copyOf(OpenRow.incarnated(merged, incarnation));
+        Function<String, UUID> firstIds = derived.ofNodes(label, key);
+        return (value, properties) -> {
+            UUID id = firstIds.apply(value);
+            return hasRetired && branch.has(rows.retired(id))
+                    ? create(labels, merged, properties, List.of(), _ -> false)
+                    : new OpenRow(id, labels, identity, properties);
+        };
     }
 
     /**

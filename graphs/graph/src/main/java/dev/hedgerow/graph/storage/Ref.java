@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
@@ -38,4 +39,18 @@ public sealed interface Ref {
      * @param key the key among parallel edges; empty if the type has none
      */
     record EdgeRef(int type, Tuple from, Tuple to, Tuple key) implements Ref {}
+
+    /** The reference of an entity of this type. */
+    static Ref of(EntityType type, EntityKey key) {
+        return switch (key) {
+            case EntityKey.NodeKey node ->
+                    new NodeRef(type.number(), EntityKeyCodec.encode(type.key(), node.key()));
+            case EntityKey.EdgeKey edge ->
+                    new EdgeRef(
+                            type.number(),
+                            EntityKeyCodec.encode(((EdgeType) type).from().key(), edge.from()),
+                            EntityKeyCodec.encode(((EdgeType) type).to().key(), edge.to()),
+                            EntityKeyCodec.encode(type.key(), edge.key()));
+        };
+    }
 }

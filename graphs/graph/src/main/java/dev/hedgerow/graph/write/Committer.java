@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.graph.WriteOutcome.Conflict;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -97,10 +99,42 @@ public final class Committer {
     }
 
     public WriteOutcome commit(CommitRequest request, TypedRows typed) {
+        return commit(
+                request,
+                (tx, branch) -> {
+                    try (var memory = new MemoryReservation()) {
+                        return attempt(tx, branch, request, typed, memory);
+                    }
+                });
+    }
+
+    /**
+     * Commits the batch of a statement. Whatever has changed since it was encoded is a conflict.
+     */
+    public WriteOutcome commit(CommitRequest request, int schemaVersion, UpdateBatch batch) {
+        Statement.ReadSet reads = request.reads().orElseThrow();
+        return commit(
+                request,
+                (tx, branch) -> {
+                    if (branch.schemaVersion() != schemaVersion) {
+                        throw new SchemaChanged(branch.schemaVersion());
+                    }
+                    ReadCheck.check(tx, graphContext, branch, graphContext.rows(branch), reads);
+                    BranchOverlay now = BranchOverlay.snapshot(graphContext, branch, tx);
+                    if (!hasSameEpoch(tx, request)
+                            || !batch.isCurrent(tx, branch, now, reads.at(), COARSE_ROWS)) {
+                        throw new WriteRejected(new Conflict(now.head(), List.of(), true));
+                    }
+                    return result(tx, branch, request, batch.write(tx, head(request, branch)));
+                });
+    }
+
+    private WriteOutcome commit(
+            CommitRequest request, BiFunction<Transaction, BranchRecord, Result> attempt) {
         long pause = 0;
         for (int pauses = 0; ; pauses++) {
             try {
-                return commit(request, typed, pauses < PAUSES_MAX, pause);
+                return commit(request, attempt, pauses < PAUSES_MAX, pause);
             } catch (Overtaken overtaken) {
                 pause = pauseBackfill(overtaken);
             }
@@ -138,7 +172,10 @@ public final class Committer {
     }
 
     private WriteOutcome commit(
-            CommitRequest request, TypedRows typed, boolean mayPause, long pause) {
+            CommitRequest request,
+            BiFunction<Transaction, BranchRecord, Result> attempt,
+            boolean mayPause,
+            long pause) {
         Clock clock = graphContext.environment().clock();
         long begun = clock.nanos();
         // the branch of the attempt before, if a backfill can have caused its conflict
@@ -160,9 +197,7 @@ public final class Committer {
                         overtaken.set(new BranchKeys(graphContext.id(), branch.number()));
                     }
                     endPause(tx, branch, pause);
-                    try (var memory = new MemoryReservation()) {
-                        return attempt(tx, branch, request, typed, memory);
-                    }
+                    return attempt.apply(tx, branch);
                 };
         var options = graphContext.options(request.idempotencyKey()).withTimeout(request.timeout());
         try {
@@ -214,13 +249,16 @@ public final class Committer {
         if (!violations.isEmpty()) {
             throw new WriteRejected(violations.rejected());
         }
-        var head =
-                new CommitCodec.Head(
-                        request.actor(),
-                        request.message(),
-                        Optional.empty(),
-                        branch.schemaVersion());
-        Counts counts = changeSetCommit.write(head, false);
+        return result(tx, branch, request, changeSetCommit.write(head(request, branch), false));
+    }
+
+    private static CommitCodec.Head head(CommitRequest request, BranchRecord branch) {
+        return new CommitCodec.Head(
+                request.actor(), request.message(), Optional.empty(), branch.schemaVersion());
+    }
+
+    private Result result(
+            Transaction tx, BranchRecord branch, CommitRequest request, Counts counts) {
         Optional<CommitTimestamp> unchanged =
                 counts.total() > 0
                         ? Optional.empty()
@@ -249,10 +287,12 @@ public final class Committer {
                         graphContext.rows(branch),
                         request.reads().get(),
                         depend);
-        // an erasure removes rows and their traces in the log
-        return request.epoch().equals(OptionalLong.of(ErasedRows.epoch(tx, graphContext.id())))
-                ? premises
-                : Premises.NONE;
+        return hasSameEpoch(tx, request) ? premises : Premises.NONE;
+    }
+
+    /** An erasure removes rows and their traces in the log. */
+    private boolean hasSameEpoch(Transaction tx, CommitRequest request) {
+        return request.epoch().equals(OptionalLong.of(ErasedRows.epoch(tx, graphContext.id())));
     }
 
     private BranchOverlay layers(Transaction tx, BranchRecord branch, TypedRows typed) {

@@ -83,8 +83,12 @@ final class LabelConflicts {
                 }
             }
         }
-        labels.forEach(label -> tx.addWriteConflict(key(space, rows.type(), List.of(label))));
+        writeLabels(tx, space, rows.type(), labels);
         values.forEach(scope -> tx.addWriteConflict(key(space, rows.type(), scope)));
+    }
+
+    static void writeLabels(Transaction tx, BranchKeys space, EntityType type, Set<String> labels) {
+        labels.forEach(label -> tx.addWriteConflict(key(space, type, List.of(label))));
     }
 
     private static OpenRow row(@Nullable Map<Integer, Object> values) {

@@ -178,20 +178,7 @@ public final class ReadCheck {
     }
 
     private Ref ref(EntityKey key) {
-        return switch (key) {
-            case EntityKey.NodeKey node -> {
-                NodeType type = rowMapper.schema().node(node.type()).orElseThrow();
-                yield new Ref.NodeRef(type.number(), EntityKeyCodec.encode(type.key(), node.key()));
-            }
-            case EntityKey.EdgeKey edge -> {
-                EdgeType type = edge(edge.type());
-                yield new Ref.EdgeRef(
-                        type.number(),
-                        EntityKeyCodec.encode(type.from().key(), edge.from()),
-                        EntityKeyCodec.encode(type.to().key(), edge.to()),
-                        EntityKeyCodec.encode(type.key(), edge.key()));
-            }
-        };
+        return Ref.of(key instanceof EntityKey.EdgeKey ? edge(key.type()) : type(key.type()), key);
     }
 
     private void depend(Transaction tx, BranchKeys space) {

@@ -21,7 +21,7 @@ final class ConflictWindow {
 
     private static final int SEGMENTS_MAX = 256;
 
-    private record Written(Key key, long stamp) {}
+    record Written(Key key, long stamp) {}
 
     private record WrittenRange(KeyRange range, long stamp) {}
 
@@ -117,9 +117,9 @@ final class ConflictWindow {
         order.add(written);
         unsorted.add(written);
         if (order.size() == SEGMENT_WRITES) {
-            sort();
-            segments.add(new WindowSegment(newest));
-            keysInSegments += newest.size();
+            segments.add(new WindowSegment(order));
+            keysInSegments += segments.getLast().size();
+            unsorted.clear();
             newest.clear();
             order.clear();
         }

@@ -2,9 +2,9 @@ package dev.hedgerow.store.commit;
 
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.commit.ConflictWindow.Written;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.SortedMap;
+import java.util.Collection;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +21,29 @@ final class WindowSegment {
     private final long[] stamps;
     private final long newest;
 
-    WindowSegment(SortedMap<Key, Long> writes) {
-        keys = new byte[writes.keySet().stream().mapToInt(key -> key.bytes().length).sum()];
-        offsets = new int[writes.size() + 1];
-        stamps = new long[writes.size()];
-        int index = 0;
-        for (Map.Entry<Key, Long> write : writes.entrySet()) {
-            byte[] key = write.getKey().bytes();
-            System.arraycopy(key, 0, keys, offsets[index], key.length);
-            offsets[index + 1] = offsets[index] + key.length;
-            stamps[index++] = write.getValue();
+    /**
+     * @param oldestFirst the writes of each transaction are sorted already, so sorting only merges
+     *     them
+     */
+    WindowSegment(Collection<Written> oldestFirst) {
+        Written[] writes = oldestFirst.toArray(new Written[0]);
+        Arrays.sort(writes, (one, other) -> one.key().compareTo(other.key()));
+        int size = 0;
+        int bytes = 0;
+        for (int i = 0; i < writes.length; i++) {
+            if (i + 1 == writes.length || !writes[i].key().equals(writes[i + 1].key())) {
+                bytes += writes[i].key().bytes().length;
+                writes[size++] = writes[i];
+            }
+        }
+        keys = new byte[bytes];
+        offsets = new int[size + 1];
+        stamps = new long[size];
+        for (int i = 0; i < size; i++) {
+            byte[] key = writes[i].key().bytes();
+            System.arraycopy(key, 0, keys, offsets[i], key.length);
+            offsets[i + 1] = offsets[i] + key.length;
+            stamps[i] = writes[i].stamp();
         }
         newest = Arrays.stream(stamps).max().orElseThrow();
     }

@@ -1,0 +1,318 @@
+package dev.hedgerow.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.Times;
+import dev.hedgerow.graph.CommitCondition;
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Feed;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.Graphs.CreateGraph;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Tuple;
+import dev.hedgerow.testsupport.TestStores;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Does the same work on two branches, with the paths for many rows forced on and off. */
+final class BulkPathsTest {
+    private static final WriteAccess ANN = _ -> new WriteAccess.Author("ann", "", Optional.empty());
+    private static final String TYPED =
+            """
+            node P { id: I64 @key  n: I64  s: String?  f: F64?  tags: [String]?  day: Date?
+                     u: I64? @unique  k: I64? @index  r: I64?  @range(r, 0..50) }
+            edge R: P -> P { w: I64? }
+            """;
+    private static final String OPEN =
+            """
+            open
+            node P { n: I64  u: Any? @unique  k: Any? @index }
+            node U { id: Any? @unique }
+            node V { id: Any? @unique  a: Any? @unique }
+            """;
+    private static final List<String> ASSIGNMENTS =
+            List.of(
+                    "p.n = p.n + 1",
+                    "p.n = p.id % 2",
+                    "p.n = null",
+                    "p.n = 'x'",
+                    "p.s = 'é' + p.id",
+                    "p.s = null",
+                    "p.s = reduce(t = 'x', i IN range(1, 12) | t + t)",
+                    "p.f = -0.0",
+                    "p.f = p.id / 3.0",
+                    "p.tags = ['a', toString(p.n)]",
+                    "p.day = date('2027-01-02')",
+                    "p.u = p.id",
+                    "p.u = 1",
+                    "p.k = p.n",
+                    "p.r = p.id",
+                    "p.r = 10 * p.id",
+                    "p.id = p.id + 1",
+                    "p:Q",
+                    "p += {s: 'm', f: null}",
+                    "r.w = p.n",
+                    "r.w = null");
+    private static final List<String> KEYS =
+            List.of(
+                    "#",
+                    "-#",
+                    "#.0",
+                    "#.5",
+                    "\"#\"",
+                    "\"a\\\"\\u0000#\"",
+                    "\"0189f7c2-0000-7000-8000-0000000000#\"",
+                    "\"" + "long".repeat(80) + "#\"");
+
+    private final Environment environment = Environment.system();
+    private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
+    private final List<Side> sides = new ArrayList<>();
+
+    @TempDir Path folder;
+
+    /**
+     * @param number of the branch in its keys
+     */
+    private record Side(String branch, int number, Graph graph, Queries queries) {
+        QueryAnswer run(String at, String cypher) {
+            return QueryFixture.autoCommit(
+                    queries,
+                    graph,
+                    new ViewAddress.Head(at),
+                    new QueryRequest(
+                            cypher, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE),
+                    ANN);
+        }
+
+        Object write(String cypher) {
+            return run(branch, cypher).committed().map(WriteOutcome.Committed::counts);
+        }
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private Side side(GraphId id, int bulkRows, long transactionBytes) {
+        var graphs =
+                new Graphs(
+                        store,
+                        environment,
+                        new LoadRequest.Limits(folder, transactionBytes, 4_000, bulkRows));
+        return new Side(
+                "b" + sides.size(),
+                sides.size() + 1,
+                graphs.open(id),
+                new Queries(
+                        store,
+                        graphs,
+                        new Operations(store, environment),
+                        QueryFixture.SETTINGS,
+                        environment));
+    }
+
+    private void create(String schema, long transactionBytes) {
+        var id =
+                new Graphs(store, environment)
+                        .create(new CreateGraph("default", "g", schema, "g.pg", "ann"))
+                        .id();
+        for (int bulkRows : List.of(Integer.MAX_VALUE, 1)) {
+            sides.add(side(id, bulkRows, transactionBytes));
+        }
+        // Through a third server, so that both sides have their rows in the same order.
+        var _ =
+                side(id, 1, transactionBytes)
+                        .run(
+                                "main",
+                                "UNWIND range(1, 12) AS i MERGE (p:P {id: i}) ON CREATE SET p.n = 0 CREATE (p)-[:R]->(p)");
+        sides.forEach(side -> side.graph().createBranch(CreateBranch.of(side.branch(), "ann")));
+    }
+
+    /** Each load draws a random incarnation. */
+    private static String masked(Object value) {
+        return value.toString().replaceAll("#[0-9a-z]{8,13}\\b", "#");
+    }
+
+    private List<String> stored(Side side, String kinds) {
+        var entries = new ArrayList<String>();
+        for (String kind : kinds.split("", -1)) {
+            store.versions()
+                    .scan(
+                            KeyRange.below(
+                                    side.graph().keys().from().with(Tuple.of(side.number(), kind))),
+                            CommitTimestamp.MAX)
+                    .forEach(each ->
+                            entries.add(
+                                    masked(
+                                            each.key().tuple(2)
+                                                    + " "
+                                                    + each.value()
+                                                            .map(bytes ->
+                                                                    new String(
+                                                                            bytes,
+                                                                            StandardCharsets
+                                                                                    .ISO_8859_1)))));
+        }
+        return entries;
+    }
+
+    private List<Object> effects(Side side, Function<Side, Object> work) {
+        var before = new Feed.Position(side.graph().head(side.branch()), Optional.empty());
+        Object outcome;
+        try {
+            outcome = work.apply(side);
+        } catch (HedgerowException e) {
+            outcome = e.failure() + " " + e.getMessage();
+        }
+        return List.of(
+                outcome,
+                stored(side, "ceinux"),
+                side.graph().feed(side.branch(), before, 10, 1_000).parts().stream()
+                        .map(part -> masked(part.rows()))
+                        .toList());
+    }
+
+    private void compare(String what, Function<Side, Object> work) {
+        assertThat(effects(sides.getLast(), work))
+                .as(what)
+                .isEqualTo(effects(sides.getFirst(), work));
+    }
+
+    private void deleteBoth() {
+        for (Side side : sides) {
+            assertThat(stored(side, "n")).isNotEmpty();
+            side.graph().deleteBranch(side.branch());
+            side.graph().purgeDeletedBranches();
+            assertThat(store.versions().scan(side.graph().keys(), CommitTimestamp.MAX))
+                    .filteredOn(Store.Version::isRangeTombstone)
+                    .matches(found -> found.iterator().hasNext() == (side.number() == 2));
+            var _ = store.collect();
+            assertThat(stored(side, "cehiklnux")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void batchesStoreAndRejectWhatRowsDo(boolean isTyped) {
+        create(isTyped ? TYPED : OPEN, 15 << 20);
+        var random = new Random(Seeds.next());
+        var withoutLocks = new HashSet<String>();
+        for (int step = 0; step < 120; step++) {
+            String cypher =
+                    "MATCH (p:P)-[r]->() WHERE p.id %% %d = 0 SET %s"
+                            .formatted(
+                                    random.nextInt(1, 4),
+                                    random.ints(random.nextInt(1, 3), 0, ASSIGNMENTS.size())
+                                            .mapToObj(ASSIGNMENTS::get)
+                                            .collect(Collectors.joining(", ")));
+            compare(
+                    cypher,
+                    side ->
+                            new CommitCondition(
+                                            side.graph().id(),
+                                            _ -> {
+                                                if (side.queries().transactions().locks() == 0) {
+                                                    withoutLocks.add(side.branch());
+                                                }
+                                            })
+                                    .during(() -> side.write(cypher)));
+        }
+
+        assertThat(withoutLocks).containsExactly("b1");
+        deleteBoth();
+    }
+
+    private static Object load(Side side, String json) {
+        RowSource source =
+                JsonLines.ofColumns(
+                        new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)),
+                        "frame",
+                        OptionalLong.empty(),
+                        Times.OBJECTS);
+        return side.graph()
+                .load(
+                        LoadRequest.of(side.branch(), List.of(source), "ann")
+                                .ofTables(Optional.of(new LoadRequest.Tables(Map.of(), List.of()))))
+                .orThrow()
+                .counts();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 15 << 20})
+    void encodedFramesStoreAndRejectWhatDecodedOnesDo(long transactionBytes) {
+        create(OPEN, transactionBytes);
+        var random = new Random(Seeds.next());
+        for (int step = 0; step < 60; step++) {
+            String label = List.of("U", "U", "V", "P", "Free").get(random.nextInt(5));
+            List<String> keys =
+                    random.ints(4, 10, 16)
+                            .mapToObj(
+                                    i -> KEYS.get(random.nextInt(KEYS.size())).replace("#", "" + i))
+                            .toList();
+            String json =
+                    """
+                    {"type": "%1$s", "rows": 4, "columns": {"id": %2$s, "a": [%3$d, null, [%3$d.5], "é%3$d"]}}
+                    {"edge": "%1$s:R:%1$s", "rows": 4, "columns": {"w": [1, null, true, "x"]}, "from": [%2$s], "to": [%4$s]}
+                    """
+                            .formatted(label, keys, step, keys.reversed());
+            compare(json, side -> load(side, json));
+            if (step == 20) {
+                compare("retired ids", side -> side.write("MATCH (u:U) REMOVE u.id"));
+            }
+        }
+
+        deleteBoth();
+    }
+
+    @Test
+    void derivedIdIsTheHmacOfItsIdentity() throws Exception {
+        create(OPEN, -1);
+        Schema schema = sides.getFirst().graph().schema("main");
+        var mac = Mac.getInstance("HmacSHA256");
+        mac.init(
+                new SecretKeySpec(
+                        ("id " + schema.seed()).getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+        byte[] expected = mac.doFinal("0[]\".id\"7,\":U\"true,".getBytes(StandardCharsets.UTF_8));
+
+        UUID id = new OpenRow.DerivedIds(schema).ofNodes("U", "id").apply("7");
+
+        assertThat(id.toString().replace("-", ""))
+                .startsWith(HexFormat.of().formatHex(expected, 0, 6));
+    }
+}
