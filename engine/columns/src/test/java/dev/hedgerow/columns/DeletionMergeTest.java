@@ -216,7 +216,7 @@ final class DeletionMergeTest {
     @ParameterizedTest
     @EnumSource
     void deletionConflictsWithAnEqualRowUnderANewIdUntilASideIsChosen(Route route) {
-        int combination = route.ordinal();
+        int combination = List.of(Route.values()).indexOf(route);
         for (Copy copy : copies()) {
             for (boolean takesTheirs : List.of(true, false)) {
                 // the short tier runs each combination on one route
