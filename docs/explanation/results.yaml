@@ -63,27 +63,27 @@ benchmarks:
       - {work: "all paths of two hops, counted", ours: 7.14 ms, theirs: 200 ms}
 
   library:
-    date: "2027-01-01"
-    commit: "6f28175e2"
+    date: "2027-01-02"
+    commit: "668aa41f8"
     peer: LadybugDB 0.22
     command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
     jit: included
     notes: >-
       Each figure is the median of three new processes.
     rows:
-      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.30 s, theirs: 0.10 s}
-      - {work: "new directory to first answer, elapsed time (open)", ours: 1.42 s, theirs: 0.10 s}
-      - {work: "memory at that point (typed)", ours: 219 MB, theirs: 87 MB}
-      - {work: "memory at that point (open)", ours: 225 MB, theirs: 87 MB}
-      - {work: "a frame of 200,000 rows in (typed)", ours: 3.60 s, theirs: 0.36 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 10.65 s, theirs: 0.36 s, summary: "Python: loading a pandas frame without a schema"}
-      - {work: "the same frame out (typed)", ours: 0.76 s, theirs: 0.13 s}
-      - {work: "the same frame out (open)", ours: 0.93 s, theirs: 0.13 s}
-      - {work: "1,000 point queries (typed)", ours: 2.99 s, theirs: 0.11 s, summary: "Python: the first 1,000 point queries"}
-      - {work: "1,000 point queries (open)", ours: 2.73 s, theirs: 0.11 s}
-      - {work: "1,000 single inserts (typed)", ours: 4.46 s, theirs: 0.23 s}
-      - {work: "1,000 single inserts (open)", ours: 6.61 s, theirs: 0.23 s}
-      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 15.17 s, theirs: 2.73 s}
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.64 s, theirs: 0.13 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 1.90 s, theirs: 0.13 s}
+      - {work: "memory at that point (typed)", ours: 221 MB, theirs: 87 MB}
+      - {work: "memory at that point (open)", ours: 226 MB, theirs: 87 MB}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 2.60 s, theirs: 0.52 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 6.35 s, theirs: 0.52 s, summary: "Python: loading a pandas frame without a schema"}
+      - {work: "the same frame out (typed)", ours: 0.78 s, theirs: 0.18 s}
+      - {work: "the same frame out (open)", ours: 0.76 s, theirs: 0.18 s}
+      - {work: "1,000 point queries (typed)", ours: 3.58 s, theirs: 0.13 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 3.29 s, theirs: 0.13 s}
+      - {work: "1,000 single inserts (typed)", ours: 3.97 s, theirs: 0.28 s}
+      - {work: "1,000 single inserts (open)", ours: 4.64 s, theirs: 0.28 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 21.67 s, theirs: 4.06 s}
 
   trees:
     date: "2027-01-01"
@@ -93,6 +93,7 @@ benchmarks:
     jit: excluded
     notes: >-
       Hedgerow wins two of the six workloads. These are single runs. Hedgerow's time is that of the whole server, and DoltLite's is the time inside the library.
+      The rows of `migrate` are newer: they are from the wheels of commit `668aa41f8`, on 2027-01-02.
     rows:
       - {work: "search (typed)", ours: 18.95 s, theirs: 54.41 s}
       - {work: "search (open)", ours: 23.65 s, theirs: 54.41 s, summary: "1,000 branches, each with a write and a join"}
@@ -102,7 +103,7 @@ benchmarks:
       - {work: "clean (open)", ours: 9.14 s, theirs: 6.23 s}
       - {work: "replay (typed)", ours: 3.37 s, theirs: 1.17 s}
       - {work: "replay (open)", ours: 2.34 s, theirs: 1.17 s}
-      - {work: "migrate (typed)", ours: 48.29 s, theirs: 4.40 s}
-      - {work: "migrate (open)", ours: 91.86 s, theirs: 4.40 s, summary: "100 branches that each rewrite 30,000 rows"}
+      - {work: "migrate (typed)", ours: 37.57 s, theirs: 6.56 s}
+      - {work: "migrate (open)", ours: 65.65 s, theirs: 6.56 s, summary: "100 branches that each rewrite 30,000 rows"}
       - {work: "chain (typed)", ours: 15.77 s, theirs: 12.17 s}
       - {work: "chain (open)", ours: 16.04 s, theirs: 12.17 s}
