@@ -120,6 +120,8 @@ class FeedTest {
             test.graph.createBranch(CreateBranch.of("dev", "ann"));
             CommitTimestamp merged = test.commitTo("dev", test.person("ann")).commit();
             assertThat(test.graph.hasCommit(merged)).isTrue();
+            // Without a transaction in between, the next timestamp can be that of the merge.
+            test.graph.createBranch(CreateBranch.of("other", "ann"));
             test.graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann"));
             test.graph.deleteBranch("dev");
 
