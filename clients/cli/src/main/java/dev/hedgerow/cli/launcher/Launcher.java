@@ -136,7 +136,15 @@ final class Launcher {
         }
 
         if (command.has("--managed")) {
-            addCompilerPolicy();
+            // A library's server lives briefly, and C2 pays only in loops over rows (decision
+            // 0159).
+            add("-XX:+UnlockDiagnosticVMOptions");
+            add("-XX:CompilerDirectivesFile=" + new File(home, "lib/compiler.directives"));
+            // Even there it waits for about a million calls, and until then the methods of the AOT
+            // cache run without profiling.
+            add("-XX:Tier2InvokeNotifyFreqLog=20", "-XX:Tier2BackedgeNotifyFreqLog=23");
+            add("-XX:Tier4InvocationThreshold=1000000", "-XX:Tier4CompileThreshold=2000000");
+            add("-XX:Tier4BackEdgeThreshold=2000000");
         }
         // A call into RocksDB pins the carrier of its virtual thread.
         int carriers = Runtime.getRuntime().availableProcessors() + 6;
@@ -145,28 +153,6 @@ final class Launcher {
         // locales.
         add("-Dorg.eclipse.jetty.util.referencesPerCacheLine=16", "-Djava.locale.providers=SPI");
         addMain(archives.classPathOfNode(), SERVER, 1);
-    }
-
-    /** A library's server lives briefly, and C2 pays only in loops over rows (decision 0159). */
-    private void addCompilerPolicy() {
-        add("-XX:+UnlockDiagnosticVMOptions");
-        add("-XX:CompilerDirectivesFile=" + new File(home, "lib/compiler.directives"));
-        // Methods of the AOT cache run without profiling for about a million calls.
-        add("-XX:Tier2InvokeNotifyFreqLog=20", "-XX:Tier2BackedgeNotifyFreqLog=23");
-        add("-XX:Tier4InvocationThreshold=1000000", "-XX:Tier4CompileThreshold=2000000");
-        add("-XX:Tier4BackEdgeThreshold=2000000", "-XX:CompileCommand=quiet");
-        // A heavy query is shorter than a large load, and is often repeated.
-        for (String name :
-                List.of(
-                        "cypher.batch",
-                        "cypher.execution",
-                        "cypher.join",
-                        "cypher.operator",
-                        "cypher.path",
-                        "cypher.value",
-                        "columns.read")) {
-            add("-XX:CompileCommand=CompileThresholdScaling,dev.hedgerow." + name + ".*::*,0.05");
-        }
     }
 
     private static boolean hasModule(String name) throws IOException {
