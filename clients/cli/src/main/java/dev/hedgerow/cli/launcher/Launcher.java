@@ -140,11 +140,11 @@ final class Launcher {
             // 0159).
             add("-XX:+UnlockDiagnosticVMOptions");
             add("-XX:CompilerDirectivesFile=" + new File(home, "lib/compiler.directives"));
-            // Even there it waits for about a million calls, and until then the methods of the AOT
-            // cache run without profiling.
+            // Methods of the AOT cache run without profiling for about a million calls.
             add("-XX:Tier2InvokeNotifyFreqLog=20", "-XX:Tier2BackedgeNotifyFreqLog=23");
-            add("-XX:Tier4InvocationThreshold=1000000", "-XX:Tier4CompileThreshold=2000000");
-            add("-XX:Tier4BackEdgeThreshold=2000000");
+            // Profiled code is slow, so higher thresholds would slow down heavy queries.
+            add("-XX:Tier4InvocationThreshold=50000", "-XX:Tier4CompileThreshold=100000");
+            add("-XX:Tier4BackEdgeThreshold=200000");
         }
         // A call into RocksDB pins the carrier of its virtual thread.
         int carriers = Runtime.getRuntime().availableProcessors() + 6;
