@@ -55,11 +55,10 @@ class Response:
         try:
             self.status = 100
             while self.status < 200:
-                first, *fields = self._head()
-                version, status, *_ = first.split(None, 2)
+                version, status, *_ = self._line().split(None, 2)
                 if not version.startswith("HTTP/1."):
                     raise ValueError("the response is not HTTP")
-                self.status, self.headers = int(status), _headers(fields)
+                self.status, self.headers = int(status), self._fields()
             self._is_chunked = "chunked" in self.headers.get("transfer-encoding", "").lower()
             length = self.headers.get("content-length")
             #: Of the body; ``None`` if chunks or the end of the connection mark its end.
@@ -80,19 +79,13 @@ class Response:
             raise ValueError("the response is incomplete" if line else "the node has closed it")
         return line.decode("latin-1").strip()
 
-    def _head(self) -> list[str]:
-        """The status line and the headers, which nearly always arrive together."""
-        end = self._input.peek().find(b"\r\n\r\n")
-        if end < 0:
-            return [self._line(), *self._fields()]
-        return self._input.read(end + 4)[:end].decode("latin-1").split("\r\n")
-
-    def _fields(self) -> list[str]:
-        fields: list[str] = []
+    def _fields(self) -> Headers:
+        fields: Headers = {}
         for _ in range(_FIELDS_MAX):
-            if ":" not in (line := self._line()):
+            name, colon, value = self._line().partition(":")
+            if not colon:
                 return fields
-            fields.append(line)
+            fields[name.lower()] = value.strip()
         raise ValueError("the response has too many headers")
 
     @property
@@ -255,14 +248,6 @@ class Connections:
 
     # A thread that was connecting while its client was closed has left one more.
     __del__ = close
-
-
-def _headers(fields: list[str]) -> Headers:
-    headers = {}
-    for field in fields:
-        name, _, value = field.partition(":")
-        headers[name.lower()] = value.strip()
-    return headers
 
 
 def _length(part: bytes | IO[bytes]) -> int:

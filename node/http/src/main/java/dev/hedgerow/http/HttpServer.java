@@ -21,7 +21,6 @@ import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.UriCompliance;
-import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.DetectorConnectionFactory;
@@ -92,7 +91,7 @@ public final class HttpServer implements AutoCloseable {
     public static HttpServer start(
             Settings settings, Routes routes, Environment environment, MeterRegistry meters) {
         Limits limits = settings.limits();
-        QueuedThreadPool threads = new JettyThreads();
+        QueuedThreadPool threads = new QueuedThreadPool(JETTY_THREADS, 2);
         threads.setName("http");
         Server server = new Server(threads);
         HttpConfiguration http = new HttpConfiguration();
@@ -154,25 +153,6 @@ public final class HttpServer implements AutoCloseable {
         ssl.setEnsureSecureRequestCustomizer(false);
         // requests without TLS get an answer that says so
         return new ConnectionFactory[] {new DetectorConnectionFactory(ssl), clearText};
-    }
-
-    /**
-     * After a response, Jetty wakes one of its threads only to look for the next request. That
-     * never blocks, so the virtual thread of the finished call does it instead.
-     */
-    private static final class JettyThreads extends QueuedThreadPool {
-        JettyThreads() {
-            super(JETTY_THREADS, 2);
-        }
-
-        @Override
-        public void execute(Runnable job) {
-            if (job instanceof Connection && Thread.currentThread().isVirtual()) {
-                job.run();
-            } else {
-                super.execute(job);
-            }
-        }
     }
 
     /** Asks for the settings of each connection, because the certificate can change. */

@@ -54,8 +54,6 @@ final class ParameterReader extends ValueDeserializer<Optional<Object>> {
             case START_OBJECT -> members(in, context);
             case START_ARRAY -> elements(in, context);
             case VALUE_NULL -> null;
-            case VALUE_STRING -> in.getString();
-            case VALUE_NUMBER_INT -> in.getNumberValue();
             default -> context.readValue(in, Object.class);
         };
     }

@@ -2,13 +2,9 @@ package dev.hedgerow.http;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,28 +14,11 @@ final class RequiredFields {
             new ClassValue<>() {
                 @Override
                 protected List<Member> computeValue(Class<?> type) {
-                    return Stream.of(type.getRecordComponents())
-                            .filter(RequiredFields::canLackValues)
-                            .map(Member::of)
-                            .toList();
+                    return Stream.of(type.getRecordComponents()).map(Member::of).toList();
                 }
             };
 
     private RequiredFields() {}
-
-    /** Most components are optional scalars or maps, which need no reflective call. */
-    private static boolean canLackValues(RecordComponent component) {
-        if (component.getType() != Optional.class
-                || !(component.getGenericType() instanceof ParameterizedType optional)) {
-            return true;
-        }
-        Type content = optional.getActualTypeArguments()[0];
-        return !Set.<Type>of(String.class, Boolean.class, Integer.class, Long.class, Map.class)
-                .contains(
-                        content instanceof ParameterizedType generic
-                                ? generic.getRawType()
-                                : content);
-    }
 
     /** A member of a record, cached. */
     private record Member(String name, Method accessor) {
