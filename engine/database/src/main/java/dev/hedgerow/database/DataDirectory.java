@@ -7,6 +7,7 @@ import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphParts;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.DiskBudget;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
@@ -147,7 +148,8 @@ final class DataDirectory {
                         options.threads(),
                         Duration.ofSeconds(1),
                         CsvSource.NONE,
-                        options.models());
+                        options.models(),
+                        LoadRequest.Limits.BULK_ROWS);
         var engine = new Engine(store, cells, uploads, settings, environment);
         engine.graphs()
                 .onUse(graph -> {

@@ -16,6 +16,7 @@ import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
@@ -98,6 +99,7 @@ public final class Queries {
      * @param slow the duration from which a query is logged
      * @param csv what {@code LOAD CSV} may read
      * @param models compute vectors for {@code @embed} and {@code hedgerow.embed}
+     * @param bulkRows see {@link LoadRequest.Limits#bulkRows}
      */
     public record Settings(
             long bytes,
@@ -106,11 +108,20 @@ public final class Queries {
             int parallel,
             Duration slow,
             CsvSource csv,
-            Models models) {
+            Models models,
+            int bulkRows) {
         /** Settings without {@code LOAD CSV} and embedding models. */
         public Settings(
                 long bytes, Optional<Path> files, long workingBytes, int parallel, Duration slow) {
-            this(bytes, files, workingBytes, parallel, slow, CsvSource.NONE, Models.NONE);
+            this(
+                    bytes,
+                    files,
+                    workingBytes,
+                    parallel,
+                    slow,
+                    CsvSource.NONE,
+                    Models.NONE,
+                    LoadRequest.Limits.BULK_ROWS);
         }
     }
 

@@ -118,7 +118,8 @@ final class ComputedVectorsTest {
                                 2,
                                 Duration.ofDays(1),
                                 CsvSource.NONE,
-                                models),
+                                models,
+                                2),
                         environment);
         runner = new OperationsRunner(operations, queries.operationTypes(), 2, Failpoints.none());
         runner.start(new Ids(environment).instance(), 1);

@@ -169,9 +169,15 @@ public record LoadRequest(
      *     graph stay encoded, and a deleted branch gets range tombstones
      */
     public record Limits(Path folder, long transactionBytes, int partBytes, int bulkRows) {
+        public static final int BULK_ROWS = 1_000;
+
         /** The default limits, with temporary files in the folder. */
         public static Limits in(Path folder) {
-            return new Limits(folder, 15L << 20, 32 << 20, 1_000);
+            return new Limits(folder, 15L << 20, 32 << 20, BULK_ROWS);
+        }
+
+        public Limits withBulkRows(int rows) {
+            return new Limits(folder, transactionBytes, partBytes, rows);
         }
 
         /** Returns these limits, lowered if the heap is smaller than about a GiB. */

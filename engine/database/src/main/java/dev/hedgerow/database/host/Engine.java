@@ -78,7 +78,9 @@ public final class Engine {
                 new Graphs(
                         store,
                         machine,
-                        LoadRequest.Limits.in(uploads).within(HeapBudget.heap()),
+                        LoadRequest.Limits.in(uploads)
+                                .within(HeapBudget.heap())
+                                .withBulkRows(settings.bulkRows()),
                         new CypherExpressions(machine));
         queries = new Queries(store, graphs, operations, settings, machine);
         parts = new GraphParts(store);

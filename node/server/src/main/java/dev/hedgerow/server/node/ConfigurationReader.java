@@ -4,6 +4,7 @@ import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.embeddings.ModelSettings;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
@@ -255,7 +256,8 @@ public final class ConfigurationReader {
                                 _ -> ModelSettings.parse(list(NodeOption.EMBEDDING_MODELS)))
                         .orElse(List.of()),
                 parsed(NodeOption.EMBEDDING_HUB, ModelSettings::baseUrl)
-                        .orElse(URI.create(NodeOption.EMBEDDING_HUB.fallback())));
+                        .orElse(URI.create(NodeOption.EMBEDDING_HUB.fallback())),
+                LoadRequest.Limits.BULK_ROWS);
     }
 
     /** Empty if the parser rejects the value, which is then reported. */

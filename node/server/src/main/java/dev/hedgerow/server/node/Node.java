@@ -222,7 +222,8 @@ public final class Node implements AutoCloseable {
                 configuration.queries().slow(),
                 new CsvFiles(
                         configuration.queries().csvFolders(), configuration.queries().csvHosts()),
-                models);
+                models,
+                configuration.queries().bulkRows());
     }
 
     /**

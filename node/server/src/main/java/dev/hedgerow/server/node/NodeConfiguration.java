@@ -92,6 +92,7 @@ public record NodeConfiguration(
      * @param csvHosts from which it may download
      * @param models for embeddings; the first is the default
      * @param hub from which models are downloaded
+     * @param bulkRows the threshold of the bulk write paths, which only tests lower
      */
     public record QuerySettings(
             int memory,
@@ -99,7 +100,8 @@ public record NodeConfiguration(
             List<Path> csvFolders,
             List<String> csvHosts,
             List<ModelSettings> models,
-            URI hub) {
+            URI hub,
+            int bulkRows) {
         public QuerySettings {
             csvFolders = List.copyOf(csvFolders);
             csvHosts = List.copyOf(csvHosts);

@@ -42,7 +42,7 @@ public final class LiveFleet implements AutoCloseable {
                                 Map.of("name", cell, "tier", tier),
                                 "--zone",
                                 cell));
-        running.put(cell, LiveServer.withFlags(folder.resolve(cell), all));
+        running.put(cell, LiveServer.withBulkPaths(folder.resolve(cell), all));
     }
 
     public LiveServer control() {
@@ -66,12 +66,12 @@ public final class LiveFleet implements AutoCloseable {
     public void startRestored(String cell) throws IOException {
         var all = new ArrayList<>(flags);
         all.addAll(List.of("--restore-as", "cell"));
-        running.put(cell, LiveServer.withFlags(folder.resolve(cell), all));
+        running.put(cell, LiveServer.withBulkPaths(folder.resolve(cell), all));
     }
 
     /** On another port than before. */
     public void start(String cell) throws IOException {
-        running.put(cell, LiveServer.withFlags(folder.resolve(cell), flags));
+        running.put(cell, LiveServer.withBulkPaths(folder.resolve(cell), flags));
     }
 
     public LiveServer.Answer create(String graph, Map<String, String> placement) {

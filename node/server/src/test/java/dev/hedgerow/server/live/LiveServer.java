@@ -4,6 +4,7 @@ import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.access.Quotas;
 import dev.hedgerow.embeddings.ModelSettings;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.Limits;
 import dev.hedgerow.kernel.Environment;
@@ -135,7 +136,17 @@ public final class LiveServer implements AutoCloseable {
             boolean founds,
             Optional<TlsOptions> tls,
             List<String> models,
-            List<String> flags) {
+            List<String> flags,
+            int bulkRows) {
+        Mode(
+                ClusterOptions cluster,
+                boolean founds,
+                Optional<TlsOptions> tls,
+                List<String> models,
+                List<String> flags) {
+            this(cluster, founds, tls, models, flags, LoadRequest.Limits.BULK_ROWS);
+        }
+
         Mode(
                 ClusterOptions cluster,
                 boolean founds,
@@ -183,6 +194,15 @@ public final class LiveServer implements AutoCloseable {
                 Limits.DEFAULT,
                 Quotas.DEFAULT,
                 new Mode(ClusterOptions.ALONE, true, tls, List.of(), flags));
+    }
+
+    /** As {@link #withFlags}, with the bulk paths for every write of two or more rows. */
+    public static LiveServer withBulkPaths(Path folder, List<String> flags) throws IOException {
+        return new LiveServer(
+                folder,
+                Limits.DEFAULT,
+                Quotas.DEFAULT,
+                new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(), flags, 2));
     }
 
     /** A node with embedding models, as in its setting. */
@@ -259,7 +279,8 @@ public final class LiveServer implements AutoCloseable {
                         mode.models().isEmpty()
                                 ? flagged.queries().models()
                                 : ModelSettings.parse(mode.models()),
-                        URI.create("http://hub.invalid")),
+                        URI.create("http://hub.invalid"),
+                        mode.bulkRows()),
                 new NodeConfiguration.StoreSettings(
                         Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
                 quotas,

@@ -53,7 +53,7 @@ final class BlameModelTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = new LiveServer(folder);
+        server = LiveServer.withBulkPaths(folder, List.of());
         graph = new LiveGraph(server, "g");
     }
 

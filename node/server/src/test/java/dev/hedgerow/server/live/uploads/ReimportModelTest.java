@@ -66,7 +66,7 @@ final class ReimportModelTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = new LiveServer(folder);
+        server = LiveServer.withBulkPaths(folder, List.of());
     }
 
     @AfterEach
