@@ -64,26 +64,26 @@ benchmarks:
 
   library:
     date: "2027-01-02"
-    commit: "668aa41f8"
+    commit: "efeb4a64b"
     peer: LadybugDB 0.22
     command: "./hedgerow bench library --python=venv/bin/python  # with the wheels, ladybug, pandas and pyarrow"
     jit: included
     notes: >-
       Each figure is the median of three new processes.
     rows:
-      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.64 s, theirs: 0.13 s}
-      - {work: "new directory to first answer, elapsed time (open)", ours: 1.90 s, theirs: 0.13 s}
-      - {work: "memory at that point (typed)", ours: 221 MB, theirs: 87 MB}
-      - {work: "memory at that point (open)", ours: 226 MB, theirs: 87 MB}
-      - {work: "a frame of 200,000 rows in (typed)", ours: 2.60 s, theirs: 0.52 s}
-      - {work: "a frame of 200,000 rows in (open)", ours: 6.35 s, theirs: 0.52 s, summary: "Python: loading a pandas frame without a schema"}
-      - {work: "the same frame out (typed)", ours: 0.78 s, theirs: 0.18 s}
-      - {work: "the same frame out (open)", ours: 0.76 s, theirs: 0.18 s}
-      - {work: "1,000 point queries (typed)", ours: 3.58 s, theirs: 0.13 s, summary: "Python: the first 1,000 point queries"}
-      - {work: "1,000 point queries (open)", ours: 3.29 s, theirs: 0.13 s}
-      - {work: "1,000 single inserts (typed)", ours: 3.97 s, theirs: 0.28 s}
-      - {work: "1,000 single inserts (open)", ours: 4.64 s, theirs: 0.28 s}
-      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 21.67 s, theirs: 4.06 s}
+      - {work: "new directory to first answer, elapsed time (typed)", ours: 1.29 s, theirs: 0.13 s}
+      - {work: "new directory to first answer, elapsed time (open)", ours: 1.45 s, theirs: 0.13 s}
+      - {work: "memory at that point (typed)", ours: 224 MB, theirs: 87 MB}
+      - {work: "memory at that point (open)", ours: 229 MB, theirs: 87 MB}
+      - {work: "a frame of 200,000 rows in (typed)", ours: 2.55 s, theirs: 0.48 s}
+      - {work: "a frame of 200,000 rows in (open)", ours: 6.37 s, theirs: 0.48 s, summary: "Python: loading a pandas frame without a schema"}
+      - {work: "the same frame out (typed)", ours: 0.71 s, theirs: 0.17 s}
+      - {work: "the same frame out (open)", ours: 0.70 s, theirs: 0.17 s}
+      - {work: "1,000 point queries (typed)", ours: 2.31 s, theirs: 0.13 s, summary: "Python: the first 1,000 point queries"}
+      - {work: "1,000 point queries (open)", ours: 2.28 s, theirs: 0.13 s}
+      - {work: "1,000 single inserts (typed)", ours: 3.71 s, theirs: 0.30 s}
+      - {work: "1,000 single inserts (open)", ours: 4.34 s, theirs: 0.30 s}
+      - {work: "import of 1.5 million relationships from CSV (typed)", ours: 21.64 s, theirs: 3.92 s}
 
   trees:
     date: "2027-01-01"
