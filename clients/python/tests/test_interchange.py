@@ -35,6 +35,7 @@ CONTENT = """MATCH (a) OPTIONAL MATCH (a)-[r]->(b)
     RETURN labels(a) AS l, properties(a) AS p, type(r) AS t, properties(r), labels(b) AS m, b.id
     ORDER BY l, p.id, t, m"""
 
+PAYMENTS = "node P { id: I64 @key  name: String }  edge PAYS: P -> P @multi { n: I64 }"
 FILMS = """
 node User { userId: I64 @key }
 node Film { studio: String  on: Date  title: String  tags: [String]?  @key(studio, on) }
@@ -258,6 +259,26 @@ def test_no_caption_of_150_nodes_covers_another(db: hedgerow.Client) -> None:
     for (x, y, width, height), (u, v, wide, high) in itertools.combinations(boxes, 2):
         assert x + width < u or u + wide < x or y + height < v or v + high < y
     assert float(next(drawing.iter("svg")).attrib["width"]) < 1000
+
+
+@pytest.mark.parametrize("schema", [PAYMENTS, None], ids=["typed", "open"])
+def test_parallel_edges_and_loops_are_drawn_apart(db: hedgerow.Client, schema: str | None) -> None:
+    graph = new(db, schema)
+    graph.query(
+        "CREATE (a:P {id: 9007199254740993, name: 'שרה כהן'})-[:PAYS {n: 9}]->"
+        "(b:P {id: 9007199254740992, name: $long})"
+        " FOREACH (n IN range(1, 5) | CREATE (b)-[:PAYS {n: n}]->(a), (a)-[:PAYS {n: -n}]->(a))",
+        {"long": "long " * 100},
+    )
+    graph.rules.caption("PAYS", "n")
+
+    html = graph.query("MATCH p = ()-->() RETURN p")._repr_html_()
+    edge = graph.query("MATCH ()-[r {n: 3}]->() SET r.n = 30 RETURN r").scalar()
+
+    paths = ElementTree.fromstring(f"<all>{html}</all>").findall(".//path")
+    assert len({each.get("d") for each in paths}) == 11
+    assert edge.caption == "30"
+    assert [each.changes[0].op for each in graph.history(edge)] == ["update", "insert"]
 
 
 def test_text_in_a_drawing_is_never_html(db: hedgerow.Client) -> None:

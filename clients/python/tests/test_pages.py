@@ -35,6 +35,9 @@ LISTS: dict[str, Lister] = {
     "listTags": lambda _, graph: graph.tags(),
     "listCommits": lambda _, graph: graph.commits(),
     "nodeHistory": lambda _, graph: graph.history("Customer", "c0"),
+    "relationshipHistory": lambda _, graph: graph.history(
+        graph.query("MATCH ()-[r]->() RETURN r").scalar()
+    ),
     "listGraphQueries": lambda _, graph: graph.stored.list(),
     "listReviews": lambda _, graph: graph.reviews.list(),
     "listReviewConflicts": lambda _, graph: graph.reviews.conflicts(graph.reviews.list()[0]),
@@ -55,6 +58,7 @@ def create(db: hedgerow.Client, graph: hedgerow.Graph, files: Path, name: str) -
     # Both branches create this node, so each later review has one more conflict.
     graph.query("CREATE (:Customer {id_: $name, email: 'main'})", {"name": name})
     graph.query("MATCH (c {id_: 'c0'}) SET c.email = $name", {"name": name}, message=name)
+    graph.query("MATCH ()-[r]->() SET r.since = r.since + duration('P1D')", message=name)
     graph.query("CREATE (:Customer {id_: $name, email: 'other'})", {"name": name}, at="other")
     graph.query("CREATE (:Customer {id_: 'new'})", at=name)
     graph.reviews.open(name)
@@ -69,7 +73,7 @@ def test_lists_have_all_pages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
     try:
         with node.connect() as db:
             graph = db.create_graph("g", SCHEMA)
-            graph.query("CREATE (:Customer {id_: 'c0'})")
+            graph.query("CREATE (c:Customer {id_: 'c0'})-[:Knows {since: date()}]->(c)")
             graph.create_branch("other")
             for name in names:
                 create(db, graph, files, name)

@@ -31,6 +31,8 @@ _WIDTH, _LINE, _GAP = 920, 18, 8
 # The area of the picture, divided by that of the boxes with their gaps.
 _SPACE, _LABELLED_SPACE = 2.2, 7
 _ITERATIONS = 20
+# More parallel edges move closer together.
+_BENDS_MAX = 4
 
 
 @dataclass(frozen=True)
@@ -68,7 +70,8 @@ def svg(rows: Sequence[Any]) -> str:
             f' y="{box.at.imag - _LINE / 2:.0f}" width="{box.width:.0f}" height="{_LINE}" rx="9"'
             f' fill="{fills[node.type]}" stroke="#8888"/>{_text(box.at, caption, "#111")}</g>'
         )
-    margin = 45 if len(boxes) <= _LABELLED_MAX else 30  # for loops and curves
+    # for loops and curves
+    margin = 60 if len(set(pairs)) < len(pairs) else 45 if len(boxes) <= _LABELLED_MAX else 30
     left = min(each.at.real - each.width / 2 for each in boxes) - margin
     top = min(each.at.imag for each in boxes) - margin
     width = max(each.at.real + each.width / 2 for each in boxes) + margin - left
@@ -194,10 +197,11 @@ def _arrows(
     """Curves, so that parallel and opposite edges stay apart, and their types where they fit."""
     shapes, taken = [], list(boxes)
     seen: Counter[tuple[int, int]] = Counter()
+    parallel = Counter(pairs)
     for edge, pair in zip(edges, pairs, strict=True):
         seen[pair] += 1
         source, target = (boxes[each] for each in pair)
-        bend = min(seen[pair], 4)
+        bend = 1 + (seen[pair] - 1) * min(1, _BENDS_MAX / parallel[pair])
         if source is target:
             begin, end = source.at - 9, source.at + 9
             control = source.at - 1j * (40 + 10 * bend)
@@ -217,7 +221,7 @@ def _arrows(
             f' L{_point(tip)} L{_point(right)}" fill="none" stroke="{stroke}" opacity="0.8">'
             f"<title>{escape(str(edge))}</title></path>"
         )
-        name = cut(plain(edge.type), _CAPTION_MAX)
+        name = cut(plain(edge.caption or edge.type), _CAPTION_MAX)
         for step in (100, 65, 135) if len(edges) <= _LABELLED_MAX else ():
             label = _Box(curve[step] - 7j, _width(name) * 9 / 11)
             if not any(box.covers(label.at, label.width) for box in taken):

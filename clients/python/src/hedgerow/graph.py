@@ -43,7 +43,7 @@ from .rules import Rules, lifetime_json
 from .search import SearchResult, search_result
 from .stored import StoredQueries, encode_parameters, gq_file
 from .transaction import Transaction, run_retrying
-from .values import Edge, Node, node_address
+from .values import Edge, Node, edge_address, node_address
 
 if TYPE_CHECKING:
     import networkx
@@ -509,15 +509,20 @@ class Graph:
         return _methods.commit_list(build(Commit, each) for each in found)
 
     def history(
-        self, node: Node | str, key: Any = None, *, at: str = "main", limit: int = 100
+        self, node: Node | Edge | str, key: Any = None, *, at: str = "main", limit: int = 100
     ) -> list[NodeChange]:
-        """The commits that changed a node, newest first.
+        """The commits that changed a node or relationship, newest first.
 
-        Pass a node of a result, or its type and its key. A composite key is a tuple. In an open
-        graph, the key is the ``elementId()``.
+        Pass a node or an edge of a result, or the type and the key of a node. A composite key is a
+        tuple. In an open graph, the key is the ``elementId()``.
         """
-        address = self._path("nodes", *node_address(node, key), "history")
-        found = pages(self._transport, address, "commits", limit, on=at)
+        query = {}
+        if isinstance(node, Edge):
+            address = self._path("relationships", node.type, "history")
+            query = edge_address(node, key)
+        else:
+            address = self._path("nodes", *node_address(node, key), "history")
+        found = pages(self._transport, address, "commits", limit, on=at, **query)
         return _methods.history_list(build(NodeChange, each) for each in found)
 
     def blame(
@@ -530,12 +535,8 @@ class Graph:
         query: dict[str, Any] = {"at": view(at)}
         if not isinstance(entity, Edge):
             query["type"], query["key"] = node_address(entity, key)
-        elif key is None:
-            query |= {"type": entity.type, "key": entity.id}
-            query["from"] = node_address("", entity.source)[1]
-            query["to"] = node_address("", entity.target)[1]
         else:
-            raise TypeError("Pass an edge of a result without a key")
+            query |= {"type": entity.type, **edge_address(entity, key)}
         found = self._transport.json(Call("GET", self._path("blame"), query=query))
         return _methods.blame_list(build(ValueOrigin, each) for each in found["values"])
 

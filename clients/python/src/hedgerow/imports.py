@@ -40,6 +40,7 @@ class ImportOptions(TypedDict, total=False):
         rename: By table and column, the name of the property, or ``None`` to omit the column.
         keys: By table, the columns that identify a row.
         by: For an open graph, the property that identifies the nodes of each label.
+        captions: By type, the property that names its rows in drawings and reviews.
         edges: The tables whose rows are relationships, with the columns of source and target.
         nodes: The tables whose rows are nodes, also if each connects two others.
         repeated: Which of several rows with the same key counts.
@@ -68,6 +69,7 @@ class ImportOptions(TypedDict, total=False):
     rename: Mapping[str, Mapping[str, str | None]]
     keys: Mapping[str, str | Sequence[str]]
     by: Mapping[str, str]
+    captions: Mapping[str, str]
     edges: Mapping[str, tuple[str, str]]
     nodes: Collection[str]
     repeated: Literal["first", "last"]
@@ -137,7 +139,7 @@ def run_import(
         nulls=_names(given["nulls"]) if "nulls" in given else None,
         decimalMark=given["decimal_mark"].upper() if "decimal_mark" in given else None,
         **{name: given[name].upper() for name in ("repeated", "missing") if name in given},
-        **{name: given.get(name) for name in ("dataset", "sync", "by")},
+        **{name: given.get(name) for name in ("dataset", "sync", "by", "captions")},
     )
     load = _body(
         graph=graph,

@@ -80,6 +80,7 @@ class Edge(_Entity):
         edge: The type's name in rows, such as ``Person:LIKES:Post``, if it is not ``type``.
         id: Its element id.
         ends: In a typed graph, the types of the nodes ``source`` and ``target``.
+        caption: Its name for people, if the rules of the graph choose one for its type.
     """
 
     type: str
@@ -90,6 +91,7 @@ class Edge(_Entity):
     id: str | None = field(default=None, repr=False)
     ends: tuple[str, ...] = field(default=(), repr=False, compare=False)
     _end_names: tuple[str, ...] = field(default=(), repr=False, compare=False)
+    caption: str | None = field(default=None, repr=False, compare=False)
 
     def __hash__(self) -> int:
         return hash((self.type, self.source, self.target))
@@ -145,6 +147,14 @@ def node_address(node: Node | str, key: Any) -> tuple[str, str]:
         return type, dumps([untagged(each) for each in key])
     part = untagged(key)
     return type, part if isinstance(part, str) else dumps(part)
+
+
+def edge_address(edge: Edge, key: Any) -> dict[str, Any]:
+    """The query parameters that name a relationship."""
+    if key is not None:
+        raise TypeError("Pass an edge of a result without a key")
+    source, target = (node_address("", each)[1] for each in (edge.source, edge.target))
+    return {"key": edge.id, "from": source, "to": target}
 
 
 def untagged(value: Any) -> Any:
@@ -287,6 +297,7 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
         json.get("id"),
         tuple(json.get("ends", ())),
         tuple(json.get("endNames", ())),
+        json.get("name"),
     ),
     "$path": _path,
     "$map": lambda json: {name: decode(value) for name, value in json.items()},

@@ -28,8 +28,19 @@ public final class FindResult {
             List<Row> rows,
             Optional<Map<String, @Nullable Object>> next) {}
 
-    /** A node at a commit. */
-    public record NodeAt(String graph, String branch, String commit, Row node) {}
+    /**
+     * A node at a commit.
+     *
+     * @param name its caption as in a diff, unless only its key names it
+     * @param elementId the value of {@code elementId()}
+     */
+    public record NodeAt(
+            String graph,
+            String branch,
+            String commit,
+            Row node,
+            Optional<String> name,
+            String elementId) {}
 
     /**
      * A node, which has a type, a key and an id, or an edge, which has its type as {@code edge} and

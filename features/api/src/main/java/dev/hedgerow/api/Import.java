@@ -64,6 +64,8 @@ public final class Import {
      *     relationships of a type. The dataset remembers it
      * @param dataset names the series of imports to which the files belong. It stores their
      *     mapping, and the values last read from them as the base of the next merge
+     * @param captions by type, the property that names its rows for people. For a graph that
+     *     exists, this needs the right to administer it
      */
     public record ImportChoices(
             Optional<String> graph,
@@ -77,7 +79,8 @@ public final class Import {
             Optional<DecimalMark> decimalMark,
             Optional<Integer> sent,
             Optional<Map<String, String>> by,
-            @Constraint(pattern = DATASET_NAME, byDefault = "default") Optional<String> dataset) {}
+            @Constraint(pattern = DATASET_NAME, byDefault = "default") Optional<String> dataset,
+            Optional<Map<String, String>> captions) {}
 
     /**
      * Decisions about a file.

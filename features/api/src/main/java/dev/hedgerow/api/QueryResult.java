@@ -91,6 +91,7 @@ public record QueryResult(
      * @param labels only in an open graph
      * @param caption only in an open graph: the node for people
      * @param name with typed values: its caption as in a diff, unless only its key names it
+     * @param elementId with typed values: the value of {@code elementId()}
      */
     public record NodeCell(
             String type,
@@ -99,7 +100,8 @@ public record QueryResult(
             Map<String, @Nullable Object> properties,
             Optional<List<String>> labels,
             Optional<String> caption,
-            Optional<String> name) {}
+            Optional<String> name,
+            Optional<String> elementId) {}
 
     /**
      * An edge in a cell, with the keys of its ends where they are known.
@@ -108,9 +110,11 @@ public record QueryResult(
      * @param edge the type's name in rows, such as {@code Person:LIKES:Post}, if it is not {@code
      *     type}
      * @param id in an open graph, and with typed values: its element id
-     * @param ends in a typed graph with typed values: the types of its first and last node
+     * @param ends in a typed graph, the types of its source and target. With plain values, only if
+     *     they are different nodes with equal keys
      * @param endNames with typed values: the type and the name of each end, for the first 1,000
      *     ends of a result
+     * @param name with typed values: its caption, if the rules of the graph choose one for its type
      */
     public record EdgeCell(
             String type,
@@ -120,7 +124,8 @@ public record QueryResult(
             Map<String, @Nullable Object> properties,
             Optional<String> id,
             Optional<List<String>> ends,
-            Optional<List<String>> endNames) {}
+            Optional<List<String>> endNames,
+            Optional<String> name) {}
 
     /** A path in a cell. */
     public record PathCell(List<@Nullable Object> nodes, List<@Nullable Object> edges) {}
@@ -128,16 +133,19 @@ public record QueryResult(
     /**
      * What a query would return and need, found without running it.
      *
-     * @param columns empty if there are problems
+     * @param columns of the last statement; empty if it has problems
      * @param parameters their names without the dollar sign
-     * @param writes whether the query changes the graph
+     * @param writes whether any statement changes the graph
+     * @param statements the statements between semicolons, at most 100. Each is checked against the
+     *     same commit, and must be sent in a request of its own
      */
     @SchemaName("QueryCheck")
     public record Check(
             List<String> columns,
             List<String> parameters,
             boolean writes,
-            List<QueryProblem> problems) {}
+            List<QueryProblem> problems,
+            List<String> statements) {}
 
     /**
      * A problem in a range of a query, counted in UTF-16 code units.

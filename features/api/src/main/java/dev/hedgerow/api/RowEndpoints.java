@@ -100,6 +100,30 @@ public interface RowEndpoints {
     record NodeHistoryRequest(
             String graph, String type, String key, Optional<String> on, PageRequest page) {}
 
+    /** Lists the commits that changed a relationship, newest first. */
+    Endpoint<RelationshipHistoryRequest, History.NodeHistory> RELATIONSHIP_HISTORY =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/relationships/{type}/history",
+                    RelationshipHistoryRequest.class,
+                    History.NodeHistory.class);
+
+    /**
+     * The request of {@link #RELATIONSHIP_HISTORY}. Keys are written as for {@link #BLAME}.
+     *
+     * @param from the key of its source
+     * @param to the key of its target
+     * @param key the key or element id of one of several relationships between the same nodes
+     * @param on a branch, tag, commit or time that has the relationship. Default: {@code main}.
+     */
+    record RelationshipHistoryRequest(
+            String graph,
+            String type,
+            String from,
+            String to,
+            Optional<String> key,
+            Optional<String> on,
+            PageRequest page) {}
+
     /** Shows the author, commit and review of each value of a node or relationship. */
     Endpoint<BlameRequest, History.Blame> BLAME =
             Endpoint.get("/v1/graphs/{graph}/blame", BlameRequest.class, History.Blame.class);

@@ -69,7 +69,7 @@ public final class Rules {
      * @param merges by the name of the protected branch
      * @param lifetimes by a prefix of names, for branches that do not set it themselves. The
      *     longest one applies.
-     * @param captions by label: the property that names its nodes
+     * @param captions by label or relationship type, the property that gives its captions
      */
     public record GraphRules(
             Map<String, MergeRule> merges,

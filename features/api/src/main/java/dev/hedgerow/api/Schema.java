@@ -18,7 +18,8 @@ import java.util.Optional;
  *     relationship type between two first labels.
  * @param searchable whether it has a full-text index or vectors, so a search needs no scan
  * @param counts the number of nodes or edges by type
- * @param captions by label, the property that the rules of the graph give as the name of its nodes
+ * @param captions by label or relationship type, the property that gives its captions: the one in
+ *     the rules of the graph, or else a conventional one such as {@code name}
  */
 public record Schema(
         String graph,

@@ -117,9 +117,14 @@ public interface StoredQueryEndpoints {
      * The request of {@link #COMPARE}.
      *
      * @param numbers {@code safe} writes integers beyond 2^53 as strings
+     * @param values {@code typed} tags values with their types, as for a query
      */
     record CompareRequest(
             String graph,
             @Constraint(oneOf = {"plain", "safe"}) Optional<String> numbers,
+            @Constraint(
+                            oneOf = {"plain", "typed"},
+                            byDefault = "plain")
+                    Optional<String> values,
             Comparison.Compare body) {}
 }

@@ -5,11 +5,13 @@ import dev.hedgerow.api.Comparison.Compare;
 import dev.hedgerow.api.Comparison.CompareTarget;
 import dev.hedgerow.api.Comparison.ConflictChoice;
 import dev.hedgerow.api.Counts;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.StoredQueryEndpoints;
 import dev.hedgerow.api.StoredQueryEndpoints.CompareRequest;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
+import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.cypher.CellViews;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.Parameters;
@@ -37,6 +39,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +65,10 @@ record ComparisonResource(Core core, ReviewResource reviews) {
         if (body.cypher().isPresent() && body.queries().isPresent()) {
             throw Call.invalid("A comparison has either 'cypher' or 'queries', and not both");
         }
-        var form = new CellViews.Form(Parameters.safeNumbers(request.numbers()), false, false);
+        var form = CellViews.Form.of(new ValueForm(request.numbers(), request.values()));
+        if (form.packed()) {
+            throw Call.invalid("'values' of a comparison must be plain or typed, got packed");
+        }
         Optional<ViewAddress> from = body.from().map(ViewAddress::parse);
         Graph graph =
                 core.authorizer()
@@ -100,7 +106,13 @@ record ComparisonResource(Core core, ReviewResource reviews) {
                                             versions,
                                             ReviewEffects.request(principal, query),
                                             limit);
-                    line = view(versions, query, result, form);
+                    line =
+                            view(
+                                    versions,
+                                    query,
+                                    result,
+                                    form,
+                                    () -> GraphSettings.captions(core.store(), graph.id()));
                 } catch (HedgerowException e) {
                     line = line(versions, query, List.of(), Optional.of(e));
                 }
@@ -210,10 +222,11 @@ record ComparisonResource(Core core, ReviewResource reviews) {
             Versions versions,
             SavedQuery query,
             dev.hedgerow.query.Comparison result,
-            CellViews.Form form) {
+            CellViews.Form form,
+            Supplier<Map<String, String>> captions) {
         Comparison line = line(versions, query, result.columns(), Optional.empty());
-        var before = new CellViews(versions.from(), form, Map::of);
-        var after = new CellViews(versions.to(), form, Map::of);
+        var before = new CellViews(versions.from(), form, captions);
+        var after = new CellViews(versions.to(), form, captions);
         var difference = result.difference();
         var counts = difference.counts();
         return new Comparison(

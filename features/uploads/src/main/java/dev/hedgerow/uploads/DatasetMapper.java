@@ -124,6 +124,14 @@ final class DatasetMapper implements TargetGraph {
         return name;
     }
 
+    /** Whether neither the schema of the graph nor any of its datasets knows a node type. */
+    boolean isNew(String type) {
+        return current.flatMap(schema -> schema.node(type)).isEmpty()
+                && datasets.stream()
+                        .flatMap(each -> each.tables().stream())
+                        .noneMatch(table -> table.isOfNodes() && table.name().equals(type));
+    }
+
     private void put(Dataset.Table table) {
         after.put(List.of(table.isOfNodes(), table.name()), table);
     }
@@ -375,7 +383,8 @@ final class DatasetMapper implements TargetGraph {
                         syncs,
                         before,
                         new Dataset(before.name(), List.copyOf(after.values()))),
-                refusals);
+                refusals,
+                ImportCaptions.NONE);
     }
 
     private void add(ProposedTable table, Proposal proposal) {

@@ -109,7 +109,12 @@ final class ImportFolder implements AutoCloseable {
             Schema schema,
             Optional<Schema> base,
             ImportRequest.Files files,
-            List<Violation> refusals) {}
+            List<Violation> refusals,
+            ImportCaptions captions) {
+        Converted with(ImportCaptions proposed) {
+            return new Converted(schema, base, files, refusals, proposed);
+        }
+    }
 
     static HedgerowException missing() {
         return HedgerowException.of(

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Loads the rows of a proposal: into a new graph, into a branch, or on a new branch with a review.
@@ -92,7 +93,25 @@ record ImportLoad(
                                 .formatted(request.graph(), proposal.refusals().getFirst()),
                         proposal.refusals());
             }
-            return load.apply(proposal);
+            Supplier<Graph> target =
+                    () ->
+                            core.authorizer()
+                                    .graph(
+                                            principal,
+                                            Privilege.READ,
+                                            LoadResource.LOAD_ROWS,
+                                            request.graph());
+            ImportCaptions captions = proposal.captions();
+            boolean storesCaptions =
+                    !isPreview()
+                            && !captions.all().isEmpty()
+                            && (request.create().orElse(false)
+                                    || captions.areAllowed(core, principal, target.get()));
+            LoadedImport loaded = load.apply(proposal);
+            if (storesCaptions) {
+                captions.store(core, principal, target.get());
+            }
+            return loaded;
         };
     }
 

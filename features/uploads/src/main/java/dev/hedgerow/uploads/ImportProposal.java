@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param queries Cypher queries for the graph, the best ones first
  * @param samples the first rows of each file, for up to 200 files
  * @param graph in place of tables, for files that describe a graph
+ * @param captions by type, the caption properties that the load stores in the rules of the graph
  */
 public record ImportProposal(
         String schema,
@@ -27,4 +28,5 @@ public record ImportProposal(
         List<String> unused,
         List<String> queries,
         Map<String, List<Map<String, @Nullable Object>>> samples,
-        Optional<Import.ProposedGraph> graph) {}
+        Optional<Import.ProposedGraph> graph,
+        Map<String, String> captions) {}

@@ -245,7 +245,7 @@ final class ImportResource {
                                             && (!isCsv || isSeparated(format, body, folder))))
                     .map(format ->
                             proposedGraph(principal, format, body, mapping, folder, progress))
-                    .orElseGet(() -> proposedTables(body, mapping, folder, progress));
+                    .orElseGet(() -> proposedTables(principal, body, mapping, folder, progress));
         } finally {
             view.ifPresent(GraphView::close);
         }
@@ -325,13 +325,15 @@ final class ImportResource {
                 List.of(),
                 QUERIES,
                 Map.of(),
-                Optional.of(graph));
+                Optional.of(graph),
+                Map.of());
     }
 
     private static void requireNoDecisions(
             GraphFormat format, ImportChoices body, ImportFolder folder) {
         if (!(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
                 || body.schema().isPresent()
+                || !body.captions().orElse(Map.of()).isEmpty()
                 || !body.nulls().orElse(List.of()).isEmpty()
                 || body.decimalMark().isPresent()
                 || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
@@ -352,7 +354,8 @@ final class ImportResource {
         return read;
     }
 
-    private static ImportProposal proposedTables(
+    private ImportProposal proposedTables(
+            Principal principal,
             ImportChoices body,
             DatasetMapper mapping,
             ImportFolder folder,
@@ -365,6 +368,8 @@ final class ImportResource {
                                 .map(all -> all.get(column))
                                 .flatMap(Import.ColumnChoice::leftOut)
                                 .equals(Optional.of(false));
+        Function<Proposal, ImportCaptions> captions =
+                made -> ImportCaptions.of(core, principal, body, made.schema(), mapping::isNew);
         Proposal proposal =
                 folder.propose(
                         (paths, rows) ->
@@ -374,7 +379,7 @@ final class ImportResource {
                                                 .toList(),
                                         isIncluded,
                                         rows),
-                        mapping::converted);
+                        made -> mapping.converted(made).with(captions.apply(made)));
         Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
         proposal.inputs().stream()
                 .limit(SAMPLED_FILES_MAX)
@@ -387,7 +392,8 @@ final class ImportResource {
                 proposal.unused(),
                 proposal.queries(),
                 samples,
-                Optional.empty());
+                Optional.empty(),
+                captions.apply(proposal).all());
     }
 
     private static InputFile input(

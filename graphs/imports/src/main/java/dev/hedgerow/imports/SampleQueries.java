@@ -27,9 +27,6 @@ final class SampleQueries {
     /** Grouping more edges than these would be a noticeable part of the import. */
     private static final long GROUPED_MAX = 100_000;
 
-    private static final List<String> LABELS =
-            List.of("name", "title", "label", "handle", "email", "city");
-
     private static final Set<String> SUMS =
             Set.of(
                     "quantity",
@@ -202,14 +199,7 @@ final class SampleQueries {
 
     /** The property that people know a node by. */
     private static String label(NodeType node) {
-        return LABELS.stream()
-                .flatMap(label ->
-                        node.properties().stream()
-                                .filter(p -> p.type() == ValueType.Scalar.STRING)
-                                .map(Property::name)
-                                .filter(name ->
-                                        WordNames.words(name).reversed().indexOf(label) == 0))
-                .findFirst()
+        return CaptionSearch.of(node)
                 .or(() -> node.key().stream().map(Property::name).findFirst())
                 .orElseGet(() -> node.properties().getFirst().name());
     }

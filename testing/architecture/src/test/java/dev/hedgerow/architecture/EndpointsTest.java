@@ -35,6 +35,7 @@ final class EndpointsTest {
                             "WATCH_ALL",
                             "SHOW_BRANCH",
                             "CHECK_QUERY",
+                            "RELATIONSHIP_HISTORY",
                             "COMPARE",
                             "SLOW_QUERIES"),
                     "a program holds them across requests",

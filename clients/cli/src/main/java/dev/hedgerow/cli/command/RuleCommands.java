@@ -226,7 +226,10 @@ public final class RuleCommands implements PlainCommand.Group {
                 .filter(_ -> ttl.isPresent() || onMerge);
     }
 
-    @Command(name = "caption", description = "Name the nodes of a label by a property")
+    @Command(
+            name = "caption",
+            description =
+                    "Choose the property that names the nodes of a label, or the relationships of a type")
     int caption(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(paramLabel = "LABEL") String label,

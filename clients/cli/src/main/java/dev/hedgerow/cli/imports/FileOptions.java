@@ -97,6 +97,12 @@ final class FileOptions {
                     "In an open graph, the property that identifies the nodes of a label; the graph remembers it")
     Map<String, String> by = new LinkedHashMap<>();
 
+    @Option(
+            names = "--caption",
+            paramLabel = "TYPE=PROPERTY",
+            description = "The property that names the rows of a type in drawings and reviews")
+    Map<String, String> captions = new LinkedHashMap<>();
+
     boolean isGiven() {
         return !by.isEmpty() || separator != null || isGivenBesidesSeparator();
     }
@@ -105,7 +111,8 @@ final class FileOptions {
         return isOnlyForCsv()
                 || !Stream.of(references, nodes, keys, edges).allMatch(Collection::isEmpty)
                 || dateOrder != null
-                || skipBadRows;
+                || skipBadRows
+                || !captions.isEmpty();
     }
 
     /** The format of the files, unless they are tables. */

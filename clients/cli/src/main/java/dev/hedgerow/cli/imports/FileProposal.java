@@ -4,6 +4,7 @@ import dev.hedgerow.api.Import;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the server proposes: the fields of its response that the command uses. */
@@ -13,4 +14,5 @@ record FileProposal(
         List<RowProblem> problems,
         Optional<Import.ProposedGraph> graph,
         List<String> unused,
-        List<String> queries) {}
+        List<String> queries,
+        Map<String, String> captions) {}

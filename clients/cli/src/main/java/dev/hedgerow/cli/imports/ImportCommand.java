@@ -117,7 +117,9 @@ public final class ImportCommand {
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<String> paths = unpacked(expanded(files), folder.path());
             List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark);
-            var rules = new ImportContext.Rules(yes, merge, missing, repeated, fileOptions.by);
+            var rules =
+                    new ImportContext.Rules(
+                            yes, merge, missing, repeated, fileOptions.by, fileOptions.captions);
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             return files(of, inputs, scopes, fileOptions, hasOptions);

@@ -47,7 +47,8 @@ record ImportContext(
             MergeOptions merge,
             Optional<Import.MissingNode> missing,
             Optional<Import.RepeatedKey> repeated,
-            Map<String, String> by) {}
+            Map<String, String> by,
+            Map<String, String> captions) {}
 
     GraphClient graph() {
         return session.node().graph(address.graph());
@@ -110,7 +111,8 @@ record ImportContext(
                                 mark == ',' ? Import.DecimalMark.COMMA : Import.DecimalMark.POINT),
                 Optional.of(files.size()),
                 Optional.of(rules.by()),
-                rules.merge().dataset);
+                rules.merge().dataset,
+                Optional.of(rules.captions()));
     }
 
     /** What {@link #load} does with the rows. */

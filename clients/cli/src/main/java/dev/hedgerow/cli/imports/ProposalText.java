@@ -203,6 +203,16 @@ final class ProposalText {
                         "%s has no file: each value that refers to it becomes a node, with only a key"
                                 ::formatted)
                 .forEach(notes::add);
+        if (!proposal.captions().isEmpty()) {
+            notes.add(
+                    proposal.captions().entrySet().stream()
+                            .map(each -> each.getKey() + "=" + each.getValue())
+                            .collect(
+                                    Collectors.joining(
+                                            ", ",
+                                            "Captions: ",
+                                            "; --caption TYPE=PROPERTY chooses another")));
+        }
         if (!notes.isEmpty()) {
             session.print("");
             notes.forEach(session::print);

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Counts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Formats JSON values for table cells. */
@@ -78,10 +79,23 @@ public final class CellFormat {
     private static String path(List<?> nodes, List<?> edges) {
         StringBuilder path = new StringBuilder();
         for (int i = 0; i < nodes.size(); i++) {
-            path.append(i == 0 ? "" : edges.size() >= i ? " → " : " ");
+            if (i > 0) {
+                path.append(
+                        edges.size() < i
+                                ? " "
+                                : startsAt(edges.get(i - 1), nodes.get(i - 1)) ? " → " : " ← ");
+            }
             path.append(nodes.get(i) instanceof Map<?, ?> node ? label(node) : text(nodes.get(i)));
         }
         return path.toString();
+    }
+
+    private static boolean startsAt(@Nullable Object relationship, @Nullable Object start) {
+        return relationship instanceof Map<?, ?> edge
+                && start instanceof Map<?, ?> node
+                && Objects.equals(edge.get("from"), node.get("key"))
+                && (!(edge.get("ends") instanceof List<?> ends)
+                        || Objects.equals(ends.getFirst(), node.get("type")));
     }
 
     private static String label(Map<?, ?> node) {

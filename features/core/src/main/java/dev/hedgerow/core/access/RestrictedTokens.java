@@ -86,6 +86,7 @@ public final class RestrictedTokens {
                     RowEndpoints.FEED,
                     RowEndpoints.FIND,
                     RowEndpoints.NODE_HISTORY,
+                    RowEndpoints.RELATIONSHIP_HISTORY,
                     RowEndpoints.SEARCH,
                     RowEndpoints.SHOW_NODE,
                     SchemaEndpoints.PLAN_SCHEMA,

@@ -9,6 +9,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Release;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.columns.ObservedSchema;
+import dev.hedgerow.core.change.Captions;
 import dev.hedgerow.core.operation.OperationViews;
 import dev.hedgerow.core.route.ResponseFormats;
 import dev.hedgerow.database.RowSearch;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Converts graphs, schemas, branches and commits to records of the API. */
 public final class GraphViews {
@@ -109,10 +111,26 @@ public final class GraphViews {
                 at.schema().toString(),
                 isOpen,
                 RowSearch.isSearchable(at.schema()),
-                at.captions(),
+                captions(at.captions(), nodes),
                 nodes,
                 edges,
                 counts);
+    }
+
+    private static Map<String, String> captions(
+            Map<String, String> chosen, List<Schema.NodeType> nodes) {
+        var captions = new TreeMap<>(chosen);
+        for (Schema.NodeType type : nodes) {
+            Captions.conventional(
+                            type.properties().stream()
+                                    .filter(each ->
+                                            each.type().equals("String")
+                                                    && !each.name().equals("id"))
+                                    .map(Schema.Property::name)
+                                    .toList())
+                    .ifPresent(name -> captions.putIfAbsent(type.name(), name));
+        }
+        return captions;
     }
 
     /** Adds the labels and connections of an open graph as types, and returns their counts. */

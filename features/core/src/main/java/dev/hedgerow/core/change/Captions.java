@@ -9,6 +9,7 @@ import dev.hedgerow.graph.Node;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import java.text.Normalizer;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -202,10 +203,7 @@ public final class Captions {
      */
     Optional<String> property(ChangedRow.State node) {
         Map<String, Object> values = node.properties();
-        Predicate<String> isSet =
-                name ->
-                        values.get(name) instanceof Number
-                                || (values.get(name) instanceof String text && !text.isBlank());
+        Predicate<String> isSet = name -> isText(values.get(name));
         Predicate<String> isReadable =
                 isSet.and(
                         name -> !ValueTexts.isIdentifier(Objects.requireNonNull(values.get(name))));
@@ -213,7 +211,7 @@ public final class Captions {
                 Comparator.comparingInt(name -> String.valueOf(values.get(name)).length());
         return node.labels().stream()
                 .flatMap(label -> Stream.ofNullable(properties.get(label)))
-                .filter(isSet)
+                .filter(name -> canBeChosen(values.get(name)))
                 .findFirst()
                 .or(() -> NAMING.stream().filter(isReadable).findFirst())
                 .or(() -> node.unique().stream().filter(isReadable).min(byLength))
@@ -224,6 +222,27 @@ public final class Captions {
                                 .max(byLength))
                 // The generated id of an open graph looks like the application's own, and is not.
                 .or(() -> Stream.of("id", "uuid").filter(isSet).findFirst());
+    }
+
+    private static boolean isText(@Nullable Object value) {
+        return value instanceof Number || (value instanceof String text && !text.isBlank());
+    }
+
+    private static boolean canBeChosen(@Nullable Object value) {
+        return isText(value) || value instanceof Boolean || value instanceof LocalDate;
+    }
+
+    /** The first conventional caption property, such as {@code name}, among these. */
+    public static Optional<String> conventional(List<String> properties) {
+        return NAMING.stream().filter(properties::contains).findFirst();
+    }
+
+    /** The caption of a relationship; empty unless its type has a chosen property with a value. */
+    public Optional<String> ofRelationship(String type, Map<String, Object> values) {
+        return Optional.ofNullable(properties.get(type))
+                .map(values::get)
+                .filter(Captions::canBeChosen)
+                .map(value -> Excerpts.cut(value.toString(), LENGTH_MAX));
     }
 
     /** The caption of one node, whatever others have; empty if only its key names it. */

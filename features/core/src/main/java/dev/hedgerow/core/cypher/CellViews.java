@@ -71,7 +71,7 @@ public final class CellViews {
     /**
      * @param version the graph of the nodes and edges
      * @param naming the graph's {@linkplain GraphSettings#captions captions}. It is called only if
-     *     the form is typed and a value has a node.
+     *     the form is typed and a value has a node or relationship.
      */
     public CellViews(GraphVersion version, Form form, Supplier<Map<String, String>> naming) {
         this(version, form, naming, Set.of());
@@ -266,7 +266,8 @@ public final class CellViews {
                     properties(properties),
                     Optional.empty(),
                     Optional.empty(),
-                    name(() -> state(node, properties)));
+                    name(() -> state(node, properties)),
+                    elementId(node));
         }
         OpenRow row = version.openNode(node.number());
         return new QueryResult.NodeCell(
@@ -276,17 +277,23 @@ public final class CellViews {
                 properties(node.properties()),
                 Optional.of(row.labels()),
                 Optional.of(row.caption()),
-                name(() -> state(row)));
+                name(() -> state(row)),
+                elementId(node));
+    }
+
+    private Optional<String> elementId(NodeValue node) {
+        return form.typed() ? Optional.of(node.id()) : Optional.empty();
     }
 
     private Optional<String> name(Supplier<ChangedRow.State> node) {
-        if (!form.typed()) {
-            return Optional.empty();
-        }
+        return form.typed() ? captions().name(node.get()) : Optional.empty();
+    }
+
+    private Captions captions() {
         if (captions == null) {
             captions = new Captions(naming.get());
         }
-        return captions.name(node.get());
+        return captions;
     }
 
     private ChangedRow.State state(OpenRow node) {
@@ -330,20 +337,30 @@ public final class CellViews {
 
     QueryResult.EdgeCell edge(RelationshipValue edge) {
         boolean isOpen = version.schema().isOpen();
+        Map<String, Object> properties = edge.properties();
+        var from = Optional.ofNullable(key(edge.source()));
+        var to = Optional.ofNullable(key(edge.target()));
+        // Equal keys of different types do not tell the direction.
+        boolean needsEnds =
+                form.typed()
+                        || (from.equals(to) && !type(edge.source()).equals(type(edge.target())));
         return new QueryResult.EdgeCell(
                 edge.type(),
                 isOpen || edge.isVirtual()
                         ? Optional.empty()
                         : Optional.of(version.edgeType(edge.number()).name())
                                 .filter(name -> !name.equals(edge.type())),
-                Optional.ofNullable(key(edge.source())),
-                Optional.ofNullable(key(edge.target())),
-                properties(edge.properties()),
+                from,
+                to,
+                properties(properties),
                 isOpen || form.typed() ? Optional.of(edge.id()) : Optional.empty(),
-                (isOpen && !edge.isVirtual()) || !form.typed()
+                (isOpen && !edge.isVirtual()) || !needsEnds
                         ? Optional.empty()
                         : Optional.of(List.of(type(edge.source()), type(edge.target()))),
-                endNames(edge));
+                endNames(edge),
+                form.typed()
+                        ? captions().ofRelationship(edge.type(), properties)
+                        : Optional.empty());
     }
 
     private static String type(NodeValue node) {

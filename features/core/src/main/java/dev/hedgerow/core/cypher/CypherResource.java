@@ -33,7 +33,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.QueryAnswer;
-import dev.hedgerow.query.QueryCheck;
 import dev.hedgerow.query.QueryParameters;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
@@ -353,22 +352,15 @@ public final class CypherResource {
     private QueryResult.Check check(Call call, CheckQueryRequest request) {
         ViewAddress at = ViewAddress.parse(Parameters.branch(request.body().at()));
         Graph graph = open(call.principal(), request.graph());
-        QueryCheck check =
-                engine.queries()
-                        .check(
-                                graph,
-                                engine.past(graph, at),
-                                request.body().cypher(),
-                                call.principal().account());
-        return new QueryResult.Check(
-                check.columns(),
-                check.parameters(),
-                check.update(),
-                check.problems().stream()
-                        .map(each ->
-                                new QueryResult.QueryProblem(
-                                        each.start(), each.end(), each.message()))
-                        .toList());
+        return ScriptCheck.of(
+                request.body().cypher(),
+                statement ->
+                        engine.queries()
+                                .check(
+                                        graph,
+                                        engine.past(graph, at),
+                                        statement,
+                                        call.principal().account()));
     }
 
     private RunningQueries running(Call call) {

@@ -69,7 +69,8 @@ record BlameResource(Engine engine, Authorizer authorizer) {
         }
     }
 
-    private static Edge edge(GraphView view, BlameRequest request, String address) {
+    /** Finds the one relationship that a request names. */
+    static Edge edge(GraphView view, BlameRequest request, String address) {
         boolean isOpen = view.schema().isOpen();
         List<Edge> edges =
                 view.schema().edges().stream()

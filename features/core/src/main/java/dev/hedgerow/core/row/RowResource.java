@@ -10,6 +10,7 @@ import dev.hedgerow.api.RowEndpoints.MutateRequest;
 import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
 import dev.hedgerow.api.RowEndpoints.ShowNodeRequest;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.columns.read.ElementIds;
 import dev.hedgerow.core.access.Authorizer;
 import dev.hedgerow.core.access.Principal;
 import dev.hedgerow.core.access.Privilege;
@@ -17,6 +18,7 @@ import dev.hedgerow.core.access.RestrictedTokens;
 import dev.hedgerow.core.catalog.GraphSettings;
 import dev.hedgerow.core.catalog.GraphViews;
 import dev.hedgerow.core.change.Captions;
+import dev.hedgerow.core.change.ChangedRow;
 import dev.hedgerow.core.route.Call;
 import dev.hedgerow.core.route.IdempotentExecutor;
 import dev.hedgerow.core.route.Parameters;
@@ -91,6 +93,7 @@ public final class RowResource {
                         .onlyCommits(),
                 Route.of(RowEndpoints.SHOW_NODE, this::node),
                 Route.of(RowEndpoints.NODE_HISTORY, this::history),
+                Route.of(RowEndpoints.RELATIONSHIP_HISTORY, this::relationshipHistory),
                 Route.of(RowEndpoints.DIFF, this::diff),
                 new BlameResource(engine, authorizer).route(),
                 new FeedResource(engine, authorizer).route());
@@ -235,7 +238,12 @@ public final class RowResource {
                     open.entry().name(),
                     at.toString(),
                     view.commit().toString(),
-                    RowViews.node(node, safe));
+                    RowViews.node(node, safe),
+                    new Captions(GraphSettings.captions(engine.store(), open.id()))
+                            .name(ChangedRow.State.of(node.type(), node.values())),
+                    view.schema().isOpen()
+                            ? node.key().getFirst().toString()
+                            : ElementIds.of(node.entity()));
         }
     }
 
@@ -325,8 +333,43 @@ public final class RowResource {
                                     branch,
                                     schema.isOpen()
                                             ? "an open graph finds a node by its elementId(), not by a property"
-                                            : "only nodes have a history"));
+                                            : "name a node type and a key"));
         }
+        return historyPage(open, branch, page, changes);
+    }
+
+    private History.NodeHistory relationshipHistory(
+            Call call, RowEndpoints.RelationshipHistoryRequest request) {
+        String on = Parameters.branch(request.on());
+        PageRequest page = request.page();
+        Graph open =
+                authorizer.graph(call.principal(), Privilege.READ, READ_HISTORY, request.graph());
+        var named =
+                new RowEndpoints.BlameRequest(
+                        request.graph(),
+                        request.type(),
+                        request.key(),
+                        Optional.of(request.from()),
+                        Optional.of(request.to()),
+                        request.on());
+        try (GraphView view = open.view(ViewAddress.parse(on))) {
+            EntityKey edge =
+                    BlameResource.edge(view, named, open.entry().name() + "@" + on).entity();
+            return historyPage(
+                    open,
+                    on,
+                    page,
+                    open.history(
+                            view.address(),
+                            view.schema(),
+                            edge,
+                            page.after().map(Parameters::commit),
+                            page.limit()));
+        }
+    }
+
+    private static History.NodeHistory historyPage(
+            Graph open, String branch, PageRequest page, List<Commit.Revision> changes) {
         return new History.NodeHistory(
                 open.entry().name(),
                 branch,

@@ -379,6 +379,23 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/NodeHistory"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/relationships/{type}/history:
+    get:
+      tags: [Row]
+      operationId: relationshipHistory
+      description: "Lists the commits that changed a relationship, newest first."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: type, in: path, required: true, schema: {type: string}}
+        - {name: from, in: query, required: true, description: "The key of its source", schema: {type: string}}
+        - {name: to, in: query, required: true, description: "The key of its target", schema: {type: string}}
+        - {name: key, in: query, description: "The key or element id of one of several relationships between the same nodes", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch, tag, commit or time that has the relationship. Default: `main`.", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/NodeHistory"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/blame:
     get:
       tags: [Row]
@@ -736,6 +753,7 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: numbers, in: query, description: "`safe` writes integers beyond 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+        - {name: values, in: query, description: "`typed` tags values with their types, as for a query", schema: {type: string, enum: [plain, typed], default: plain}}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Compare"}}}}
       responses:
         "200": {description: Success, content: {"application/x-ndjson": {schema: {$ref: "#/components/schemas/Comparison"}}}}
@@ -3275,8 +3293,9 @@ components:
         to: {}
         properties: {type: object}
         id: {type: string, description: "In an open graph, and with typed values: its element id"}
-        ends: {type: array, items: {type: string}, description: "In a typed graph with typed values: the types of its first and last node"}
+        ends: {type: array, items: {type: string}, description: "In a typed graph, the types of its source and target. With plain values, only if they are different nodes with equal keys"}
         endNames: {type: array, items: {type: string}, description: "With typed values: the type and the name of each end, for the first 1,000 ends of a result"}
+        name: {type: string, description: "With typed values: its caption, if the rules of the graph choose one for its type"}
     EdgeType:
       description: "The edges of one type between two node types. A type with several ends is listed once for each pair of them."
       type: object
@@ -3509,7 +3528,7 @@ components:
       properties:
         merges: {type: object, additionalProperties: {$ref: "#/components/schemas/MergeRule"}, description: "By the name of the protected branch"}
         lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}, description: "By a prefix of names, for branches that do not set it themselves. The longest one applies."}
-        captions: {type: object, additionalProperties: {type: string}, description: "By label: the property that names its nodes"}
+        captions: {type: object, additionalProperties: {type: string}, description: "By label or relationship type, the property that gives its captions"}
     GraphStorage:
       description: "The retention of a graph, and its size on the server that answers. The sizes of a large graph can be some minutes old."
       type: object
@@ -3561,6 +3580,7 @@ components:
         sent: {type: integer, description: "The number of files that the caller has sent. If the server has another number, as after a failover, the request fails with `not_found`"}
         by: {type: object, additionalProperties: {type: string}, description: "For an open graph, the property that identifies the nodes of a label, or parallel relationships of a type. The dataset remembers it"}
         dataset: {type: string, pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$", default: default, description: "Names the series of imports to which the files belong. It stores their mapping, and the values last read from them as the base of the next merge"}
+        captions: {type: object, additionalProperties: {type: string}, description: "By type, the property that names its rows for people. For a graph that exists, this needs the right to administer it"}
       additionalProperties: false
     ImportEnded:
       description: "An import whose files were deleted."
@@ -3578,7 +3598,7 @@ components:
     ImportProposal:
       description: "A proposal, with the first rows of each file."
       type: object
-      required: [schema, tables, problems, losses, unused, queries, samples]
+      required: [schema, tables, problems, losses, unused, queries, samples, captions]
       properties:
         schema: {type: string, description: "In the schema language"}
         tables: {type: array, items: {$ref: "#/components/schemas/ProposedTable"}}
@@ -3588,6 +3608,7 @@ components:
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
         samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file, for up to 200 files"}
         graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}
+        captions: {type: object, additionalProperties: {type: string}, description: "By type, the caption properties that the load stores in the rules of the graph"}
     Instance:
       description: "A running node."
       type: object
@@ -3952,12 +3973,14 @@ components:
     NodeAt:
       description: "A node at a commit."
       type: object
-      required: [graph, branch, commit, node]
+      required: [graph, branch, commit, node, elementId]
       properties:
         graph: {type: string}
         branch: {type: string}
         commit: {type: string}
         node: {$ref: "#/components/schemas/FoundRow"}
+        name: {type: string, description: "Its caption as in a diff, unless only its key names it"}
+        elementId: {type: string, description: "The value of `elementId()`"}
     NodeCell:
       description: "A node in a cell."
       type: object
@@ -3970,6 +3993,7 @@ components:
         labels: {type: array, items: {type: string}, description: "Only in an open graph"}
         caption: {type: string, description: "Only in an open graph: the node for people"}
         name: {type: string, description: "With typed values: its caption as in a diff, unless only its key names it"}
+        elementId: {type: string, description: "With typed values: the value of `elementId()`"}
     NodeChange:
       description: "A commit that changed a node."
       type: object
@@ -4368,12 +4392,13 @@ components:
     QueryCheck:
       description: "What a query would return and need, found without running it."
       type: object
-      required: [columns, parameters, writes, problems]
+      required: [columns, parameters, writes, problems, statements]
       properties:
-        columns: {type: array, items: {type: string}, description: "Empty if there are problems"}
+        columns: {type: array, items: {type: string}, description: "Of the last statement; empty if it has problems"}
         parameters: {type: array, items: {type: string}, description: "Their names without the dollar sign"}
-        writes: {type: boolean, description: "Whether the query changes the graph"}
+        writes: {type: boolean, description: "Whether any statement changes the graph"}
         problems: {type: array, items: {$ref: "#/components/schemas/QueryProblem"}}
+        statements: {type: array, items: {type: string}, description: "The statements between semicolons, at most 100. Each is checked against the same commit, and must be sent in a request of its own"}
     QueryHeader:
       description: "The first line of a streamed result."
       type: object
@@ -4882,7 +4907,7 @@ components:
         text: {type: string, description: "In the schema language"}
         open: {type: boolean, description: "Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels."}
         searchable: {type: boolean, description: "Whether it has a full-text index or vectors, so a search needs no scan"}
-        captions: {type: object, additionalProperties: {type: string}, description: "By label, the property that the rules of the graph give as the name of its nodes"}
+        captions: {type: object, additionalProperties: {type: string}, description: "By label or relationship type, the property that gives its captions: the one in the rules of the graph, or else a conventional one such as `name`"}
         nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
         edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
         counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}

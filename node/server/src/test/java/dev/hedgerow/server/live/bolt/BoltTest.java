@@ -708,6 +708,7 @@ final class BoltTest {
         return new CompareRequest(
                 graph,
                 none,
+                none,
                 new Comparison.Compare(
                         Optional.empty(),
                         Optional.of(cypher),

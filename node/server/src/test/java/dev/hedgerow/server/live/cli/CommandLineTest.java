@@ -514,4 +514,16 @@ final class CommandLineTest {
         }
         assertThat(run(List.of("schema", "show", "grow"))).doesNotContain("?", "edge");
     }
+
+    @Test
+    void importTakesACaptionAndAPathShowsItsDirection() throws IOException {
+        Files.writeString(folder.resolve("makers.csv"), "maker_id,maker_name\n1,Heron\n2,Otter\n");
+        Files.writeString(
+                folder.resolve("bikes.csv"), "bike_id,model,maker_id\n1,Tour,1\n2,Race,1\n");
+        script(
+"""
+import cycles %dir/makers.csv %dir/bikes.csv --caption Bike=model --yes => Captions: Bike=model, Maker=maker_name
+query cycles `MATCH p = (:Bike {bike_id: 2})-->()<--() RETURN p` => 2 → 1 ← 1
+""");
+    }
 }

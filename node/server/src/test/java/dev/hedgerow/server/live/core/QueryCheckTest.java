@@ -110,4 +110,23 @@ class QueryCheckTest {
                     .doesNotContainIgnoringCase("unknown function", "no function");
         }
     }
+
+    @Test
+    void scriptIsSplitAndEachStatementChecked() {
+        String script = "RETURN ';', $a; // RETURN x\nRETURN x; CREATE (:Town {code: $b});";
+
+        JsonNode found = check(script);
+
+        assertThat(found.get("statements").valueStream().map(JsonNode::asString))
+                .containsExactly("RETURN ';', $a", "RETURN x", "CREATE (:Town {code: $b})");
+        assertThat(found.get("parameters").toString()).isEqualTo("[\"a\",\"b\"]");
+        assertThat(found.get("writes").asBoolean()).isTrue();
+        assertThat(found.at("/problems/0/start").asInt()).isEqualTo(script.lastIndexOf('x'));
+        assertThat(
+                        server.post(
+                                        "/v1/graphs/towns/query/check",
+                                        Map.of("cypher", "RETURN 1;".repeat(101)))
+                                .body())
+                .contains("at most 100 statements");
+    }
 }

@@ -263,6 +263,9 @@ class OpenapiLiveTest {
             recorded("revertTo", server.post("/v1/graphs/tour/revert-to", restore));
             history(written.text("commit"));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Road")));
+            recorded(
+                    "relationshipHistory",
+                    server.get("/v1/graphs/tour/relationships/Road/history?from=A&to=B"));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Raod")));
             search();
             recorded("listCommits", server.get("/v1/graphs/tour/commits"));

@@ -7,9 +7,11 @@ import dev.hedgerow.server.live.LiveServer;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports into graphs that exist. {@code test_snapshots.py} compares them with NetworkX. */
 @Timeout(120)
@@ -434,5 +437,38 @@ final class OpenImportTest {
         ok(update(Map.of(), "people.csv", newer));
         assertThat(query("MATCH (p:Person) RETURN p.town")).isEqualTo("[['Bonn']]");
         assertThat(update(Map.of(), "a.edgelist", "a b\n").body()).contains("only an open graph");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void captionIsStoredOnceAndOnlyByWhoMayChangeIt(boolean isOpen) {
+        String rules = "/v1/graphs/%s/rules".formatted(graph);
+        Supplier<String> captions =
+                () -> server.get(rules).json().get("captions").toString().replace("\"", "");
+        String[] brands = {
+            "brands.csv", "brand_id,owner_name,brand_name\n1,Ann,Heron\n2,Bob,Otter\n"
+        };
+        Map<String, Object> owner = Map.of("captions", Map.of("Brand", "owner_name"));
+        if (isOpen) {
+            ok(server.post("/v1/graphs", Map.of("name", graph)));
+            ok(update(Map.of(), brands));
+        } else {
+            create(Map.of(), brands);
+        }
+        assertThat(captions.get()).isEqualTo("{Brand:brand_name}");
+
+        ok(server.post(rules, Map.of("captions", Collections.singletonMap("Brand", null))));
+        ok(update(Map.of(), brands));
+        ok(update(Map.of("preview", true, "captions", owner.get("captions")), brands));
+        token = server.post("/v1/tokens", Map.of("name", graph, "right", "write")).text("token");
+        ok(update(Map.of(), "shops.csv", "shop_id,shop_name\n7,North\n8,South\n"));
+        assertThat(update(owner, brands).status()).isEqualTo(403);
+        assertThat(captions.get()).isEqualTo("{}");
+
+        token = server.token();
+        assertThat(update(Map.of("captions", Map.of("Brand", "nmae")), brands).body())
+                .contains("got 'nmae'");
+        ok(update(owner, brands));
+        assertThat(captions.get()).isEqualTo("{Brand:owner_name}");
     }
 }
