@@ -3,7 +3,7 @@ import { build } from "esbuild";
 import { mkdir, readFile, readdir, writeFile } from "node:fs/promises";
 
 const CLASSES = "target/classes";
-const ENTRIES = ["main.tsx", "theme.ts", "query/layout.ts", "base/events.ts"];
+const ENTRIES = ["main.tsx", "theme.ts", "drawing/layout.ts", "base/events.ts"];
 
 const { metafile } = await build({
     entryPoints: ENTRIES.map((file) => `src/main/typescript/${file}`),

@@ -16,6 +16,9 @@ const QUERY = `// The busiest routes of 2008
 MATCH (a:Airport)-[r:Route]->(b:Airport)
 WHERE r.flights > 8000 AND a.iata < b.iata AND a.state <> 'HI'
 RETURN a, r, b, r.flights AS flights ORDER BY flights DESC`;
+const ROUTES = "MATCH (a:Airport {iata: 'ASE'})-[r:Route]->(b) WHERE r.flights > 20 RETURN a, r, b";
+const SUMMER = `MATCH (a:Airport {iata: 'ASE'})-[more]->({iata: 'DEN'}), (a)-[ended]->({iata: 'ORD'}), (b {iata: 'SEA'})
+    SET more.flights = 4000 DELETE ended CREATE (a)-[:Route {flights: 90}]->(b)`;
 const remember = (customer, title, text) =>
     `CALL hedgerow.embed("${text}") YIELD vector MERGE (c:Customer {name: "${customer}"}) MERGE (n:Fact {title: "${title}"})
     ON CREATE SET n.uuid = randomUUID(), n.created_at = datetime() SET n.text = "${text}", n.embedding = vector MERGE (n)-[:ABOUT]->(c)`;
@@ -108,15 +111,21 @@ async function photograph(browser, link, review) {
 
     await open(`/g/flights/query#q=${encodeURIComponent(QUERY)}`);
     await page.getByRole("button", { name: /^Run/ }).click();
-    await page.locator("canvas").first().waitFor();
-    // the force-directed layout has no event for its end
-    await page.waitForTimeout(8_000);
+    const drawing = page.locator(".canvas[aria-busy=false]");
+    await drawing.waitFor();
     await save("console.png");
+
+    hedgerow("branch", "create", "flights", "summer");
+    hedgerow("query", "flights@summer", SUMMER, "--message", "The summer timetable");
+    await open(`/g/flights/query?at=summer&base=main#q=${encodeURIComponent(ROUTES)}`);
+    await page.getByText("Changes of the result").waitFor();
+    await drawing.waitFor();
+    await save("compare.png");
 
     await page.setViewportSize({ width: 1280, height: 790 });
     await open(`/g/memory/reviews/${review}`);
     await page.getByText("as PDF by e-mail").first().waitFor();
-    await page.locator(".small-drawing").waitFor();
+    await page.locator(".small-drawing [aria-busy=false]").waitFor();
     await save("review.png");
 }
 

@@ -12,13 +12,13 @@ import { SignIn } from "./signin";
 import { ReviewsView } from "./reviews/list";
 import { GraphView } from "./views/graph";
 import { GraphsView } from "./views/graphs";
-import { NodeView } from "./views/node";
 
 const BranchesView = lazy(() => import("./versions/branches"));
 const DataView = lazy(() => import("./data/view"));
 const CommitView = lazy(() => import("./versions/commit"));
 const HistoryView = lazy(() => import("./versions/history"));
 const ImportView = lazy(() => import("./imports/view"));
+const NodeView = lazy(() => import("./views/node"));
 const OperateView = lazy(() => import("./operate/view"));
 const QueryView = lazy(() => import("./query/view"));
 const ReviewView = lazy(() => import("./reviews/view"));

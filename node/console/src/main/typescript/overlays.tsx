@@ -64,11 +64,7 @@ function nodeChoices(graph: string, schema: Schema, nodes: FoundNode[]): Choice[
         id: `${node.type} ${keyText(node.key)}`,
         // the node has already matched the text
         text,
-        label: (
-            <TypeName hue={hue(schema, node.type)}>
-                {caption(schema, node.type, node.key, node.properties, node.caption)}
-            </TypeName>
-        ),
+        label: <TypeName hue={hue(schema, node.type)}>{caption(node)}</TypeName>,
         hint: node.type,
         group: "Nodes",
         run: () => go({ view: "node", graph, type: node.type, key: keyText(node.key) }),

@@ -137,7 +137,7 @@ await step("a node shows its relationships and history", async () => {
     await page.getByRole("region", { name: "Rows" }).getByRole("button", { name: "Ostfold", exact: true }).click();
     const node = page.getByRole("complementary", { name: "Node" });
     await node.getByText("Recount").waitFor();
-    await node.getByText("SUPPLIES →").waitFor();
+    await node.getByText("→ SUPPLIES").waitFor();
     await node.getByRole("link", { name: "Open the page of the node" }).click();
     await page.getByRole("heading", { name: "Ostfold" }).waitFor();
     assert.match(page.url(), /\/g\/supply\/node\/Supplier\/S3/);

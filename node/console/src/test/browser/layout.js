@@ -64,3 +64,57 @@ export async function compareLayout(page, view) {
     }
     assert.deepEqual(found.slice(0, 5), [], `${view} looks different; LAYOUTS=write accepts it`);
 }
+
+/** Runs in the page. Text counts only where no ancestor clips it, and a control may be scrolled out of view. */
+function findDefects() {
+    const root = document.querySelector(":modal, .result-body.full") ?? document.body;
+    const overlap = (a, b) => {
+        const [left, top] = [Math.max(a.left, b.left), Math.max(a.top, b.top)];
+        const size = [Math.min(a.right, b.right) - left, Math.min(a.bottom, b.bottom) - top];
+        return new DOMRect(left, top, ...size.map((each) => Math.max(0, each)));
+    };
+    const clipped = (box, parent, canScroll) => {
+        for (; parent !== root.parentElement; parent = parent.parentElement) {
+            const { overflow } = getComputedStyle(parent);
+            if (canScroll && /auto|scroll/.test(overflow)) {
+                // only tables and tabs are meant to be scrolled sideways
+                const { left, width } = parent.getBoundingClientRect();
+                return parent.matches("main, aside, nav")
+                    ? overlap(box, new DOMRect(left, box.top, width, box.height))
+                    : box;
+            }
+            box = overflow === "visible" ? box : overlap(box, parent.getBoundingClientRect());
+        }
+        return overlap(box, new DOMRect(0, 0, innerWidth, innerHeight));
+    };
+    const isShown = (element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+    const defects = [];
+    const texts = [];
+    for (const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT); walker.nextNode();) {
+        const node = walker.currentNode;
+        const range = document.createRange();
+        range.selectNode(node);
+        const text = node.data.trim().slice(0, 30);
+        for (const line of text && isShown(node.parentElement) ? range.getClientRects() : []) {
+            const box = clipped(line, node.parentElement, false);
+            for (const other of texts) {
+                const { width, height } = overlap(box, other.box);
+                if (other.node !== node && width > 2 && height > 4) {
+                    defects.push(`'${text}' overlaps '${other.text}'`);
+                }
+            }
+            texts.push({ node, text, box });
+        }
+    }
+    for (const control of [...root.querySelectorAll("button, input, select, .button")].filter(isShown)) {
+        const box = control.getBoundingClientRect();
+        const { width, height } = clipped(box, control.parentElement, true);
+        if (width < box.width - 2 || height < box.height - 2) {
+            defects.push(`clipped: ${control.outerHTML.slice(0, 100)}`);
+        }
+    }
+    return [...new Set(defects)];
+}
+
+/** The clipped controls and the overlapping texts in the window. */
+export const defects = (page) => page.evaluate(findDefects);

@@ -90,11 +90,16 @@ await step("the changed neighbourhood is drawn without colour alone", async () =
     await page.getByRole("heading", { name: "New lead times" }).click();
     await page.keyboard.press("g");
     const drawing = page.getByRole("dialog", { name: "Changes in the graph" });
-    await drawing
-        .getByRole("link", { name: /^Part C .*, changed$/ })
-        .getByText("~")
-        .waitFor();
-    await drawing.getByRole("link", { name: "Part E, added" }).getByText("+").waitFor();
+    await drawing.getByRole("button", { name: "Find in the drawing" }).click();
+    await drawing.getByRole("option", { name: /^~ Part C changed/ }).waitFor();
+    await drawing.getByRole("option", { name: "+ Part E added" }).waitFor();
+    const signs = await drawing
+        .locator(".canvas[aria-busy=false]")
+        .evaluate(({ _cyreg: { cy } }) =>
+            ["node.added", "node.changed"].map((nodes) => cy.$(nodes).style("background-image")),
+        );
+    assert.equal(new Set([...signs, "none"]).size, 3);
+    await page.keyboard.press("Escape");
     await page.keyboard.press("Escape");
 });
 

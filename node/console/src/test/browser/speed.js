@@ -117,48 +117,36 @@ await step("reaction to keys", async () => {
     await measureKeys("editor", ["Space", "p", "Period"]);
 });
 
-await step("script of a frame with 50,000 nodes and edges", async () => {
+await step("reaction with the largest drawing", async () => {
+    const cypher =
+        "UNWIND range(0, 2999) AS i MATCH (a:Part {id: i / 2}), (b:Part {id: 250 + i * 7919 % 1750}) CREATE (a)-[:IN]->(b)";
+    await api("POST", `${GRAPH}/query`, { cypher });
+    const query = "MATCH p = (a)-->(b) WHERE a.id < 2000 AND b.id < 2000 RETURN p";
     await page.addInitScript(() => {
-        // without a graphics processor, the pixels would take the time of the script
-        for (const name of ["drawArrays", "drawArraysInstanced", "drawElements"]) {
-            WebGL2RenderingContext.prototype[name] = () => (window.isDrawn = true);
-        }
-        window.scripts = new Map();
-        const request = requestAnimationFrame;
-        window.requestAnimationFrame = (callback) =>
-            request((frame) => {
-                const begun = performance.now();
-                window.isDrawn = false;
-                callback(frame);
-                const { ms, isDrawn } = window.scripts.get(frame) ?? { ms: 0 };
-                window.scripts.set(frame, { ms: ms + performance.now() - begun, isDrawn: isDrawn || window.isDrawn });
-            });
-        const { Worker: Plain } = window;
-        window.layout = new Promise((resolve) => {
-            window.Worker = class extends Plain {
-                constructor(...options) {
-                    super(...options);
-                    this.addEventListener("message", () => resolve());
-                }
-            };
-        });
+        window.tasks = [];
+        new PerformanceObserver((list) => window.tasks.push(...list.getEntries())).observe({ type: "longtask" });
     });
-    const query = "MATCH (p:Part)-[r:IN]->(:Part) RETURN p.id / 10 AS ten, collect(p), collect(r)";
     await page.goto(link(`/g/parts/query?show=graph#q=${encodeURIComponent(query)}`));
-    await page.getByRole("img", { name: "50,000 nodes, 50,000 relationships" }).waitFor({ timeout: 60_000 });
-    await page.evaluate(() =>
-        window.layout.then(() => new Promise(requestIdleCallback)).then(() => window.scripts.clear()),
-    );
-    for (const name of numbers(0, ROUNDS).flatMap(() => ["Zoom in", "Zoom in", "Show all"])) {
-        await page.getByRole("button", { name }).click();
-        await page.waitForTimeout(300);
+    const canvas = page.locator(".canvas[aria-busy=false][aria-label='2,000 nodes, 5,000 relationships']");
+    await canvas.waitFor({ timeout: 60_000 });
+    const [ready, longest] = await page.evaluate(() => [
+        performance.now(),
+        Math.max(...window.tasks.map((each) => each.duration)),
+    ]);
+    console.log(`  drawn after ${Math.round(ready)} ms, longest task ${longest} ms`);
+    await canvas.hover({ position: { x: 5, y: 5 } });
+    await page.mouse.down();
+    const frames = [];
+    for (const offset of numbers(0, 3 * ROUNDS)) {
+        const begun = performance.now();
+        await page.mouse.move(300 + 5 * offset, 400);
+        await page.evaluate(() => new Promise(requestAnimationFrame));
+        frames.push(performance.now() - begun);
     }
-    const frames = await page.evaluate(() => [...window.scripts.values()]);
-    report(
-        "frame",
-        frames.filter((each) => each.isDrawn).map((each) => each.ms),
-        8,
-    );
+    await page.mouse.up();
+    report("moving the view", frames, 100);
+    await page.getByRole("textbox", { name: "Query" }).click();
+    await measureKeys("editor above the drawing", ["Space", "p", "Period"]);
 });
 
 assert.deepEqual(over, [], "over their budgets");

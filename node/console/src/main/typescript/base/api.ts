@@ -923,10 +923,12 @@ export interface EdgeCell {
     properties: Record<string, Json>;
     /** In an open graph, and with typed values: its element id */
     id?: string;
-    /** In a typed graph with typed values: the types of its first and last node */
+    /** In a typed graph, the types of its source and target. With plain values, only if they are different nodes with equal keys */
     ends?: string[];
     /** With typed values: the type and the name of each end, for the first 1,000 ends of a result */
     endNames?: string[];
+    /** With typed values: its caption, if the rules of the graph choose one for its type */
+    name?: string;
 }
 
 /** The edges of one type between two node types. A type with several ends is listed once for each pair of them. */
@@ -1201,7 +1203,7 @@ export interface GraphRules {
     merges: Record<string, MergeRule>;
     /** By a prefix of names, for branches that do not set it themselves. The longest one applies. */
     lifetimes: Record<string, Lifetime>;
-    /** By label: the property that names its nodes */
+    /** By label or relationship type, the property that gives its captions */
     captions: Record<string, string>;
 }
 
@@ -1270,6 +1272,8 @@ export interface ImportChoices {
     by?: Record<string, string>;
     /** Names the series of imports to which the files belong. It stores their mapping, and the values last read from them as the base of the next merge */
     dataset?: string;
+    /** By type, the property that names its rows for people. For a graph that exists, this needs the right to administer it */
+    captions?: Record<string, string>;
 }
 
 /** An import whose files were deleted. */
@@ -1301,6 +1305,8 @@ export interface ImportProposal {
     samples: Record<string, Record<string, Json>[]>;
     /** In place of tables, for files that describe a graph */
     graph?: ProposedGraph;
+    /** By type, the caption properties that the load stores in the rules of the graph */
+    captions: Record<string, string>;
 }
 
 /** A running node. */
@@ -1736,6 +1742,10 @@ export interface NodeAt {
     branch: string;
     commit: string;
     node: FoundRow;
+    /** Its caption as in a diff, unless only its key names it */
+    name?: string;
+    /** The value of `elementId()` */
+    elementId: string;
 }
 
 /** A node in a cell. */
@@ -1752,6 +1762,8 @@ export interface NodeCell {
     caption?: string;
     /** With typed values: its caption as in a diff, unless only its key names it */
     name?: string;
+    /** With typed values: the value of `elementId()` */
+    elementId?: string;
 }
 
 /** A commit that changed a node. */
@@ -2200,13 +2212,15 @@ export interface Query {
 
 /** What a query would return and need, found without running it. */
 export interface QueryCheck {
-    /** Empty if there are problems */
+    /** Of the last statement; empty if it has problems */
     columns: string[];
     /** Their names without the dollar sign */
     parameters: string[];
-    /** Whether the query changes the graph */
+    /** Whether any statement changes the graph */
     writes: boolean;
     problems: QueryProblem[];
+    /** The statements between semicolons, at most 100. Each is checked against the same commit, and must be sent in a request of its own */
+    statements: string[];
 }
 
 /** The first line of a streamed result. */
@@ -2824,7 +2838,7 @@ export interface Schema {
     open: boolean;
     /** Whether it has a full-text index or vectors, so a search needs no scan */
     searchable: boolean;
-    /** By label, the property that the rules of the graph give as the name of its nodes */
+    /** By label or relationship type, the property that gives its captions: the one in the rules of the graph, or else a conventional one such as `name` */
     captions: Record<string, string>;
     nodes: NodeType[];
     edges: EdgeType[];

@@ -1,17 +1,6 @@
 /** What the views read from the node. Old data stays visible until new data arrives. */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type {
-    Branch,
-    BranchTree,
-    Commit,
-    Graph,
-    GraphQuery,
-    NodeChange,
-    OperationPage,
-    Schema,
-    Self,
-    TagPage,
-} from "./api";
+import type { Branch, BranchTree, Commit, Graph, GraphQuery, OperationPage, Schema, Self, TagPage } from "./api";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
 import { NoAnswer, request } from "./request";
@@ -122,20 +111,6 @@ export const useCommits = (graph: string, branch = "main") =>
         getNextPageParam: (page) => page.next,
     });
 
-export const useNodeHistory = (graph: string, branch: string, type: string, key: string, limit: number) =>
-    useInfiniteQuery({
-        queryKey: ["history", graph, branch, type, key, limit],
-        queryFn: ({ signal, pageParam }) =>
-            get<{ commits: NodeChange[]; complete: boolean; next?: string }>(
-                `${graphPath(graph)}/nodes/${encodeURIComponent(type)}/${encodeURIComponent(key)}/history` +
-                    `?on=${encodeURIComponent(branch)}&limit=${limit}${after(pageParam)}`,
-                signal,
-            ),
-        initialPageParam: "",
-        getNextPageParam: (page) => page.next,
-        placeholderData: undefined,
-    });
-
 export const after = (position: string): string => (position ? `&after=${encodeURIComponent(position)}` : "");
 
 /** @param state `in-flight`, `ended` or empty for both */
@@ -150,7 +125,7 @@ export const useOperations = (limit: number, state = "", graph = "") =>
         refetchInterval: ({ state }) => (state.data?.operations.some((each) => !each.endedAt) ? 500 : refreshMs()),
     });
 
-export interface FoundNode {
+export interface FoundNode extends Pick<NodeCell, "name" | "elementId"> {
     commit: string;
     node: NodeCell;
 }
@@ -162,7 +137,7 @@ export function useNode(graph: string, type: string, key: string, at: string, en
         queryKey: ["node", graph, type, key, at],
         placeholderData: undefined,
         enabled,
-        queryFn: ({ signal }) =>
-            request<FoundNode>("GET", `${path}?numbers=safe&at=${encodeURIComponent(at)}`, { signal }),
+        queryFn: ({ signal }) => get<FoundNode>(`${path}?numbers=safe&${view(at)}`, signal),
+        select: ({ commit, node, name, elementId }) => ({ commit, node: { ...node, name, elementId } }),
     });
 }

@@ -14,7 +14,7 @@ export type Place =
     | { view: "access" }
     | { view: "audit" }
     | { view: "graph"; graph: string }
-    | { view: "query"; graph: string; at?: string; show?: Result; text?: string }
+    | { view: "query"; graph: string; at?: string; base?: string | undefined; show?: Result; text?: string }
     | { view: "schema"; graph: string; at?: string; show?: "text" }
     | { view: "node"; graph: string; type: string; key: string; at?: string }
     | { view: "data"; graph: string; type?: string; at?: string; where?: Record<string, string>; sort?: string }
@@ -33,6 +33,9 @@ export function address(place: Place): string {
     const options = new URLSearchParams();
     if ("at" in place && place.at && place.at !== "main") {
         options.set("at", place.at);
+    }
+    if ("base" in place && place.base) {
+        options.set("base", place.base);
     }
     if ("show" in place && place.show && place.show !== "graph") {
         options.set("show", place.show);
@@ -113,7 +116,12 @@ export function placeOf(url: URL): Place {
             return {
                 view,
                 graph,
-                ...given({ at, text, show: show === "table" || show === "plan" ? show : undefined }),
+                ...given({
+                    at,
+                    text,
+                    base: url.searchParams.get("base") || undefined,
+                    show: show === "table" || show === "plan" ? show : undefined,
+                }),
             };
         }
         case "schema":

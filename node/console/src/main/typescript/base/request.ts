@@ -80,17 +80,26 @@ async function problem(response: Response): Promise<Problem> {
 export const newKey = (): string =>
     Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("-");
 
+/** Integers beyond 2^53 become strings, as with `numbers=safe`, because JavaScript would round them. */
+const exact = (_: string, value: unknown, { source = "" } = {}) =>
+    /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? source : value;
+
+const parse = <T>(json: string): T => JSON.parse(json, /[-:,[]\d{16}/.test(json) ? exact : undefined);
+
 /** The JSON of the response. */
 export async function request<T>(method: string, path: string, options: RequestOptions = {}): Promise<T> {
     const response = await send(method, path, options);
-    return response.json().catch((error: unknown) => {
-        if (options.signal?.aborted) {
-            throw error;
-        }
-        // the connection ended before the answer did
-        lost();
-        throw new NoAnswer();
-    });
+    return response
+        .text()
+        .then(parse<T>)
+        .catch((error: unknown) => {
+            if (options.signal?.aborted) {
+                throw error;
+            }
+            // the connection ended before the answer did
+            lost();
+            throw new NoAnswer();
+        });
 }
 
 const AGAIN_MS = 1500;
@@ -139,7 +148,7 @@ export async function* lineGroups(response: Response): AsyncGenerator<unknown[]>
             const lines = (rest + value).split("\n");
             rest = lines.pop()!;
             if (lines.length > 0) {
-                yield lines.map((line) => JSON.parse(line));
+                yield lines.map(parse);
             }
         }
     } finally {

@@ -1,4 +1,4 @@
-import type { Change, Json, NodeType, Schema } from "./api";
+import type { Change, Json, Schema } from "./api";
 /**
  * Values of query results. The node names the types that JSON does not have: `{"$date": "2026-01-31"}`. So a map of the
  * graph is never taken for a node.
@@ -11,7 +11,8 @@ export interface NodeCell {
     properties: Record<string, Json>;
     /** Only in an open graph, where `type` is the first label and `key` the element id. */
     labels?: string[];
-    caption?: string;
+    name?: string | undefined;
+    elementId: string;
 }
 
 export interface EdgeCell {
@@ -20,8 +21,11 @@ export interface EdgeCell {
     edge?: string;
     from?: Json;
     to?: Json;
-    /** Only in an open graph. */
     id?: string;
+    /** The types of the source and the target; absent in an open graph. */
+    ends?: [string, string];
+    endNames?: [string, string];
+    name?: string;
     properties: Record<string, Json>;
 }
 
@@ -107,22 +111,6 @@ function plainMembers(members: Record<string, Json>): Record<string, Json> {
     return Object.fromEntries(Object.entries(members).map(([name, value]) => [name, plain(value)]));
 }
 
-/** A value of a response without the names of types, in which nodes and relationships are found by their members. */
-export function marked(value: Json): Json {
-    if (Array.isArray(value)) {
-        return value.map(marked);
-    }
-    if (
-        value === null ||
-        typeof value !== "object" ||
-        typeof value.type !== "string" ||
-        typeof value.properties !== "object"
-    ) {
-        return value;
-    }
-    return "key" in value && "id" in value ? { $node: value } : { $edge: value };
-}
-
 /** The value on one line. */
 export function text(value: Json | undefined): string {
     const simple = plain(value);
@@ -135,56 +123,19 @@ export function keyText(key: Json): string {
     return Array.isArray(simple) ? JSON.stringify(simple) : String(simple);
 }
 
-const CAPTIONS = ["name", "title", "label", "caption", "full_name", "display_name", "subject"];
+/** The property that the server takes the captions of a type from, if it is the same for all rows. */
+export const captionProperty = (schema: Schema, type: string): string | undefined =>
+    Object.hasOwn(schema.captions, type) ? schema.captions[type] : undefined;
 
-/** The property that names nodes of a type for people; undefined if only the key does. */
-export function captionProperty(type: NodeType | undefined): string | undefined {
-    return CAPTIONS.find((name) => type?.properties.some((each) => each.name === name && each.type === "String"));
-}
+/** The caption from the server. Without one, a typed node shows its key, and anything else its type. */
+export const caption = (entity: NodeCell | EdgeCell): string =>
+    entity.name ?? ("key" in entity && !entity.labels ? keyText(entity.key) : entity.type);
 
-/** The property that the rules of the graph give for a label. */
-export const chosenCaption = (schema: Schema | undefined, label: string): string | undefined =>
-    schema && Object.hasOwn(schema.captions, label) ? schema.captions[label] : undefined;
-
-/**
- * The name of a node for people: a property such as `name`, else its key, or its main text instead of a UUID.
- *
- * @param identity the caption that an open graph gives it, which says more than its key
- */
-export function caption(
-    schema: Schema | undefined,
-    type: string,
-    key: Json,
-    properties?: Record<string, Json>,
-    identity?: string,
-): string {
-    // the nodes of one label need not have the same properties
-    const property =
-        chosenCaption(schema, type) ??
-        (schema?.open
-            ? CAPTIONS.find((name) => typeof properties?.[name] === "string")
-            : captionProperty(schema?.nodes.find((each) => each.name === type)));
-    const value = property && properties ? properties[property] : undefined;
-    if (typeof value === "string" && value !== "") {
-        return value;
-    }
-    // a drawing has room for the first words of a fact only without its label and the name of its property
-    const isUnnamed = identity === undefined ? OPAQUE.test(keyText(key)) : identity.endsWith('…"}');
-    return (isUnnamed ? mainText(properties ?? {}) : undefined) ?? identity ?? keyText(key);
-}
-
-/** UUIDs and timestamps tell a person nothing. */
-const OPAQUE = /^(?:[0-9a-f]{8}(?:-[0-9a-f]{4}){4}[0-9a-f]{8}|\d{4}-\d\d-\d\d[T ]\d\d:.*)$/i;
-
-const CAPTION_MAX = 60;
-
-/** The beginning of the longest text. */
-function mainText(properties: Record<string, Json>): string | undefined {
-    const longest = Object.values(properties)
-        .filter((each): each is string => typeof each === "string" && each.trim() !== "" && !OPAQUE.test(each))
-        .sort((one, other) => other.length - one.length)[0];
-    return longest && longest.length > CAPTION_MAX ? `${longest.slice(0, CAPTION_MAX)}…` : longest;
-}
+/** The properties whose value differs. */
+export const differing = (before: Record<string, Json> = {}, after: Record<string, Json> = {}): string[] =>
+    Object.keys({ ...before, ...after }).filter(
+        (property) => JSON.stringify(before[property]) !== JSON.stringify(after[property]),
+    );
 
 /** Stands where the name of a property is expected. */
 const LABELS = ":labels";
@@ -201,10 +152,25 @@ export function withLabels(change: Change): Change {
         : change;
 }
 
-const HUES = 10;
+export const HUES = Array.from({ length: 11 }, (_, index) => `hue-${index}`);
 
-/** The class with the colour of a type. Types have colours in the order of the schema. */
+/** What the user has chosen for a type in this browser. */
+export interface Look {
+    hue?: string;
+    /** A property. Only the drawings of queries use it, and never reviews. */
+    caption?: string | undefined;
+}
+
+const lookKey = (graph: string, type: string): string => `hedgerow:look:${graph}:${type}`;
+
+export const lookOf = (graph: string, type: string): Look =>
+    JSON.parse(localStorage.getItem(lookKey(graph, type)) ?? "{}");
+
+export const setLook = (graph: string, type: string, change: Look): void =>
+    localStorage.setItem(lookKey(graph, type), JSON.stringify({ ...lookOf(graph, type), ...change }));
+
+/** The class with the colour of a type. By default, node types have colours in the order of the schema. */
 export function hue(schema: Schema | undefined, type: string): string {
     const index = schema?.nodes.findIndex((each) => each.name === type) ?? -1;
-    return index < 0 ? "hue-0" : `hue-${(index % HUES) + 1}`;
+    return lookOf(schema?.graph ?? "", type).hue ?? HUES[index < 0 ? 0 : (index % (HUES.length - 1)) + 1]!;
 }

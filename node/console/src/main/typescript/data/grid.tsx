@@ -276,7 +276,7 @@ export function Grid({
                                             key={place}
                                             to={{ view: "node", graph, type: node.type, key: keyText(node.key), at }}
                                         >
-                                            {caption(schema, node.type, node.key, node.properties, node.caption)}
+                                            {caption(node)}
                                         </Link>
                                     ))}
                                     {(row.related?.[column]?.length ?? 0) > RELATED && "…"}

@@ -1,7 +1,7 @@
 /** The rows of a type. The node filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "../base/api";
-import { type EdgeCell, type NodeCell, caption, captionProperty, chosenCaption, cell } from "../base/values";
+import { type EdgeCell, type NodeCell, captionProperty, cell } from "../base/values";
 import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";
 import { type Condition, condition, isNumber, numeric, openType } from "./values";
@@ -63,7 +63,7 @@ const endProperty = (schema: Schema, end: "from" | "to", type: string): Property
 
 /** Observed properties have no order. People read the caption and the texts first, identifiers and timestamps last. */
 function ordered(schema: Schema, type: RowType): Property[] {
-    const first = chosenCaption(schema, type.name) ?? captionProperty(type);
+    const first = captionProperty(schema, type.name);
     const rank = ({ name, type }: Property): number =>
         [
             name === first,
@@ -114,7 +114,7 @@ function rowOf(schema: Schema, type: RowType, returned: Json): Row {
     const edge = content as EdgeCell;
     const [from = edge.from ?? null, to = edge.to ?? null] = ends
         .map(nodeOf)
-        .map((node) => caption(schema, node.type, node.key, node.properties, node.caption));
+        .map((node) => node.name ?? node.elementId);
     const values: Record<string, Json> = {
         ...(isEdge(type) ? { from, to, ...renamed(content.properties, columnOf) } : content.properties),
         ...(schema.open ? { [ID]: content.id! } : {}),
@@ -128,7 +128,7 @@ function rowOf(schema: Schema, type: RowType, returned: Json): Row {
 
 /** The expression that filters, sorts and finds the ends of an open graph's relationships. */
 export function endCaption(schema: Schema, label: string, variable: string): string {
-    const property = chosenCaption(schema, label) ?? captionProperty(schema.nodes.find((each) => each.name === label));
+    const property = captionProperty(schema, label);
     return property ? `${variable}.${name(property)}` : `elementId(${variable})`;
 }
 

@@ -212,8 +212,12 @@ export function TableCard({
     rows,
     choice,
     choose,
+    caption,
+    chooseCaption,
 }: {
     table: ProposedTable;
+    caption: string | undefined;
+    chooseCaption: (property: string) => void;
     targets: string[];
     hue: string;
     known: NodeType | undefined;
@@ -297,6 +301,17 @@ export function TableCard({
                         </label>
                     ))}
                 {isEdge && <span className="muted">{table.ends.join(" → ")}</span>}
+                {!known && table.columns.length > 0 && (
+                    <label className="muted">
+                        Caption{" "}
+                        <select value={caption ?? ""} onChange={(event) => chooseCaption(event.target.value)}>
+                            <option value="">automatic</option>
+                            {table.columns.map(({ property }) => (
+                                <option key={property}>{property}</option>
+                            ))}
+                        </select>
+                    </label>
+                )}
                 <span className="space" />
                 <span className="muted">
                     {count(table.rows)} rows of {table.files.join(", ")}

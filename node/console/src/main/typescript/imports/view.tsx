@@ -170,6 +170,8 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const { choices, setChoices, proposal, preview, conflicts, decide, merge, progress, error, act, run, control } =
         useImport(files, graph, policy);
     const known = useSchema(graph ?? "", undefined, graph !== undefined).data;
+    const captions = (type: string, property: string) =>
+        Object.fromEntries(Object.entries({ ...choices.captions, [type]: property }).filter(([, each]) => each));
     const typeOf = (name: string) => [...(known?.nodes ?? []), ...(known?.edges ?? [])].find((e) => e.name === name);
     const graphs = useGraphs().data?.graphs ?? [];
     const [name, setName] = useState(nameOf(files[0]));
@@ -306,9 +308,15 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                             known={typeOf(table.type)}
                             rows={proposal.samples[table.files[0]!] ?? []}
                             choice={choices.files[table.files[0]!] ?? {}}
+                            caption={proposal.captions[table.type]}
+                            chooseCaption={(property) =>
+                                setChoices({ ...choices, captions: captions(table.type, property) })
+                            }
                             choose={(choice) =>
                                 setChoices({
                                     ...choices,
+                                    // the choice can rename the type or the property
+                                    captions: captions(table.type, ""),
                                     files: {
                                         ...choices.files,
                                         ...Object.fromEntries(

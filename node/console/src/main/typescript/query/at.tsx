@@ -1,5 +1,6 @@
 /** Chooses the branch, commit or time that a view reads. */
-import { Clock, GitBranch, GitCommitHorizontal } from "lucide-react";
+import { Clock, GitBranch, GitCommitHorizontal, GitCompareArrows } from "lucide-react";
+import type { Commit } from "../base/api";
 import { useBranches, useCommits } from "../base/data";
 import { ago, moment as fullTime, short } from "../base/format";
 import { type Choice, PickerButton } from "../base/picker";
@@ -12,6 +13,54 @@ interface AtOptions {
     onChange: (branch: string, moment: string | undefined) => void;
 }
 
+type Choose = (at: string) => void;
+
+const branchChoices = (branches: { name: string }[], chosen: string | undefined, choose: Choose): Choice[] =>
+    branches.map(({ name }) => ({
+        id: name,
+        text: name,
+        icon: <GitBranch />,
+        chosen: name === chosen,
+        run: () => choose(name),
+    }));
+
+const commitChoices = (commits: Commit[], chosen: string | undefined, choose: Choose): Choice[] =>
+    commits.map((each) => ({
+        id: each.commit,
+        text: `${each.message ?? ""} ${each.actor} ${each.commit}`,
+        label: each.message || short(each.commit),
+        hint: `${each.actor}, ${ago(each.at)}`,
+        icon: <GitCommitHorizontal />,
+        chosen: each.commit === chosen,
+        run: () => choose(each.commit),
+    }));
+
+export const revision = (at: string): string => (/^co_\w+$/.test(at) ? short(at) : at);
+
+type BaseOptions = { graph: string; branch: string; base: string | undefined; onChange: (base?: string) => void };
+
+/** Chooses the version that a drawing compares its result with. */
+export function BasePicker({ graph, branch, base, onChange }: BaseOptions) {
+    const branches = useBranches(graph).data?.branches ?? [];
+    const commits = useCommits(graph, branch).data?.pages.flatMap((page) => page.commits) ?? [];
+    const choices = [
+        ...(base ? [{ id: "", text: "Stop comparing", run: () => onChange() }] : []),
+        ...branchChoices(branches, base, onChange),
+        ...commitChoices(commits, base, onChange),
+    ];
+    return (
+        <PickerButton
+            label="Compare with"
+            placeholder="Find a branch or commit"
+            className="button small"
+            choices={choices}
+        >
+            <GitCompareArrows />
+            <span className="ellipsis">{base ? `Compared with ${revision(base)}` : "Compare"}</span>
+        </PickerButton>
+    );
+}
+
 export function AtPicker({ graph, branch, moment, onChange }: AtOptions) {
     const branches = useBranches(graph).data?.branches ?? [];
     const commits = useCommits(graph, branch).data?.pages.flatMap((page) => page.commits) ?? [];
@@ -22,15 +71,7 @@ export function AtPicker({ graph, branch, moment, onChange }: AtOptions) {
         chosen: moment === undefined,
         run: () => onChange(branch, undefined),
     };
-    const earlier = commits.map((each): Choice => ({
-        id: each.commit,
-        text: `${each.message ?? ""} ${each.actor} ${each.commit}`,
-        label: each.message || short(each.commit),
-        hint: `${each.actor}, ${ago(each.at)}`,
-        icon: <GitCommitHorizontal />,
-        chosen: each.commit === moment,
-        run: () => onChange(branch, each.commit),
-    }));
+    const earlier = commitChoices(commits, moment, (commit) => onChange(branch, commit));
     const shown = commits.find((each) => each.commit === moment);
     return (
         <>
@@ -38,13 +79,7 @@ export function AtPicker({ graph, branch, moment, onChange }: AtOptions) {
                 label="Branch"
                 placeholder="Find a branch"
                 empty="No branch has this name."
-                choices={branches.map((each) => ({
-                    id: each.name,
-                    text: each.name,
-                    icon: <GitBranch />,
-                    chosen: each.name === branch,
-                    run: () => onChange(each.name, undefined),
-                }))}
+                choices={branchChoices(branches, branch, (name) => onChange(name, undefined))}
             >
                 <GitBranch />
                 {branch}

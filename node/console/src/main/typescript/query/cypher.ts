@@ -2,7 +2,7 @@
 import { HighlightStyle, StreamLanguage, type StringStream, syntaxHighlighting } from "@codemirror/language";
 import { Tag, tags } from "@lezer/highlight";
 import type { Schema } from "../base/api";
-import { hue } from "../base/values";
+import { HUES, hue } from "../base/values";
 
 export const KEYWORDS = (
     "ALL AND ANY AS ASC ASCENDING BY CALL CASE CONTAINS CREATE DELETE DESC DESCENDING DETACH DISTINCT ELSE END " +
@@ -22,7 +22,6 @@ interface State {
     inBrackets: boolean;
 }
 
-const HUES = Array.from({ length: 11 }, (_, index) => `hue-${index}`);
 const hueTags = Object.fromEntries(HUES.map((name) => [name, Tag.define()]));
 
 function continued(stream: StringStream, state: State): string {

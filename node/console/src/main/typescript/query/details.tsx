@@ -1,14 +1,15 @@
-/** One node: its properties, its relationships and its history. */
-import { type ReactNode, useMemo } from "react";
-import { useQuery } from "@tanstack/react-query";
-import type { Blame, Change, Json, NodeChange, NodeType, Schema, ValueOrigin } from "../base/api";
+/** The properties, relationships and history of a node or relationship. */
+import type { ReactNode } from "react";
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import type { Blame, Change, Json, NodeChange, NodeHistory, NodeType, Schema, ValueOrigin } from "../base/api";
 import { count } from "../base/format";
-import { useNodeHistory } from "../base/data";
+import { after, get, graphPath } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";
 import { type NodeCell, hue, keyText, withLabels } from "../base/values";
 import { CommitLink } from "../views/commits";
 import { Value } from "./cells";
-import { name, nodePattern } from "./names";
+import { type Entity, isNode } from "./graph";
+import { name } from "./names";
 import { ask } from "./run";
 import { Brief, brief } from "./vector";
 
@@ -40,23 +41,27 @@ const originOf = (origins: ValueOrigin[], property: string) =>
     origins.find((each) => each.kind === "property" && each.name === property);
 
 export function Properties({
-    node,
+    entity,
     schema,
     blame,
 }: {
-    node: NodeCell;
+    entity: Entity;
     schema: Schema | undefined;
     blame?: Blame | undefined;
 }) {
-    const type: NodeType | undefined = schema?.nodes.find((each) => !schema.open && each.name === node.type);
-    const names = [...new Set([...(type?.properties ?? []).map((each) => each.name), ...Object.keys(node.properties)])];
+    const type: NodeType | undefined = schema?.nodes.find(
+        (each) => !schema.open && isNode(entity) && each.name === entity.type,
+    );
+    const names = [
+        ...new Set([...(type?.properties ?? []).map((each) => each.name), ...Object.keys(entity.properties)]),
+    ];
     return (
         <dl className="properties">
             {names.map((each) => (
                 <div key={each}>
                     <dt title={type?.properties.find((property) => property.name === each)?.description}>{each}</dt>
-                    <dd title={brief(node.properties[each])}>
-                        <Value value={node.properties[each]} schema={schema} />
+                    <dd title={brief(entity.properties[each])}>
+                        <Value value={entity.properties[each]} schema={schema} />
                     </dd>
                     {blame && (
                         <dd>
@@ -76,22 +81,22 @@ export interface Neighbours {
     number: number;
 }
 
+const NODE = "(n WHERE elementId(n) = $id)";
 const FIRST_LABEL = "coalesce(labels(m)[0], 'Node')";
 
 /** Counts the relationships of a node by their type and the type at the other end. */
-export function useNeighbours(graph: string, at: string, schema: Schema | undefined, node: NodeCell) {
-    const pattern = useMemo(() => schema && nodePattern(schema, node.type, node.key, "n"), [schema, node]);
+export function useNeighbours(graph: string, at: string, node: NodeCell) {
     return useQuery({
         queryKey: ["neighbours", graph, at, node.type, node.key],
-        enabled: pattern !== undefined,
+
         placeholderData: undefined,
         queryFn: async ({ signal }): Promise<Neighbours[]> => {
             const counted = (arrow: string, outgoing: boolean) =>
-                `MATCH ${pattern!.cypher}${arrow}(m) ` +
+                `MATCH ${NODE}${arrow}(m) ` +
                 `RETURN type(r) AS edge, ${FIRST_LABEL} AS type, ${outgoing} AS outgoing, count(*) AS number`;
             const rows = await ask(graph, `${counted("-[r]->", true)} UNION ALL ${counted("<-[r]-", false)}`, {
                 at,
-                parameters: pattern!.parameters,
+                parameters: { id: node.elementId },
                 signal,
             });
             return rows.map(([edge, type, outgoing, number]) => ({
@@ -104,15 +109,28 @@ export function useNeighbours(graph: string, at: string, schema: Schema | undefi
     });
 }
 
-/** A query for the relationships of one kind, with the nodes at both ends. */
-export function neighbourQuery(schema: Schema, node: NodeCell, kind: Neighbours, limit: number) {
-    const pattern = nodePattern(schema, node.type, node.key, "n")!;
-    const arrow = kind.outgoing ? `-[r:${name(kind.edge)}]->` : `<-[r:${name(kind.edge)}]-`;
-    const other = schema.open ? `(m WHERE ${FIRST_LABEL} = $label)` : `(m:${name(kind.type)})`;
-    return {
-        cypher: `MATCH ${pattern.cypher}${arrow}${other} RETURN n, r, m LIMIT ${limit}`,
-        parameters: schema.open ? { ...pattern.parameters, label: kind.type } : pattern.parameters,
-    };
+/**
+ * A query for the relationships of a node, with the nodes at both ends.
+ *
+ * @param kind undefined for all types and both directions
+ * @param except the element ids of relationships to skip
+ */
+export function neighbourQuery(
+    schema: Schema | undefined,
+    node: NodeCell,
+    kind: Neighbours | undefined,
+    limit: number,
+    except: string[] = [],
+) {
+    const arrow = !kind ? "-[r]-" : kind.outgoing ? `-[r:${name(kind.edge)}]->` : `<-[r:${name(kind.edge)}]-`;
+    const other = !kind
+        ? "(m)"
+        : schema?.open === false
+          ? `(m:${name(kind.type)})`
+          : `(m WHERE ${FIRST_LABEL} = $label)`;
+    const filter = except.length > 0 ? " WHERE NOT elementId(r) IN $except" : "";
+    const parameters: Record<string, Json> = { id: node.elementId, label: kind?.type ?? null, except };
+    return { cypher: `MATCH ${NODE}${arrow}${other}${filter} RETURN n, r, m LIMIT ${limit}`, parameters };
 }
 
 export function Relationships({
@@ -128,10 +146,7 @@ export function Relationships({
     schema: Schema | undefined;
     action: (kind: Neighbours) => ReactNode;
 }) {
-    const neighbours = useNeighbours(graph, at, schema, node);
-    if (neighbours.fetchStatus === "idle" && !neighbours.data) {
-        return <p className="faint">Nodes without a key are found by a query.</p>;
-    }
+    const neighbours = useNeighbours(graph, at, node);
     return (
         <Loaded of={neighbours} lines={2}>
             {(kinds) =>
@@ -140,7 +155,10 @@ export function Relationships({
                 ) : (
                     kinds.map((kind) => (
                         <div key={`${kind.edge} ${kind.type} ${kind.outgoing}`} className="neighbours">
-                            <span className="edge">{kind.outgoing ? `${kind.edge} →` : `← ${kind.edge}`}</span>
+                            <span title={kind.outgoing ? "Outgoing" : "Incoming"}>{kind.outgoing ? "→" : "←"}</span>{" "}
+                            <span className="edge" title={kind.edge}>
+                                {kind.edge}
+                            </span>
                             <TypeName hue={hue(schema, kind.type)}>{kind.type}</TypeName>
                             <span className="number">{count(kind.number)}</span>
                             {action(kind)}
@@ -209,18 +227,32 @@ function HistoryEntry({ graph, entry }: { graph: string; entry: NodeChange }) {
     );
 }
 
-export function NodeHistory({
+function historyPath(entity: Entity): string {
+    const part = (key: Json = null) => encodeURIComponent(keyText(key));
+    return isNode(entity)
+        ? `nodes/${part(entity.type)}/${part(entity.key)}/history?`
+        : `relationships/${part(entity.type)}/history?from=${part(entity.from)}&to=${part(entity.to)}&key=${part(entity.id)}&`;
+}
+
+export function EntityHistory({
     graph,
-    branch,
-    node,
+    at,
+    entity,
     limit,
 }: {
     graph: string;
-    branch: string;
-    node: NodeCell;
+    at: string;
+    entity: Entity;
     limit: number;
 }) {
-    const history = useNodeHistory(graph, branch, node.type, keyText(node.key), limit);
+    const path = `${graphPath(graph)}/${historyPath(entity)}on=${encodeURIComponent(at)}&limit=${limit}`;
+    const history = useInfiniteQuery({
+        queryKey: ["history", graph, at, path],
+        queryFn: ({ signal, pageParam }) => get<NodeHistory>(path + after(pageParam), signal),
+        initialPageParam: "",
+        getNextPageParam: (page) => page.next,
+        placeholderData: undefined,
+    });
     return (
         <Loaded of={history} lines={3}>
             {({ pages }) => (

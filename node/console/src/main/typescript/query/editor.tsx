@@ -6,6 +6,7 @@ import {
     closeBrackets,
     closeBracketsKeymap,
     completionKeymap,
+    moveCompletionSelection,
 } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { bracketMatching } from "@codemirror/language";
@@ -43,6 +44,10 @@ const diagnostics = (length: number, found: QueryCheck | null): Diagnostic[] =>
         message,
     }));
 
+/** Accepts the selected completion, or else the first. */
+const complete = (view: EditorView): boolean =>
+    acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));
+
 /** The nonce of the page, with which the policy accepts the styles of the editor. */
 const nonce = () => document.querySelector<HTMLMetaElement>("meta[property=csp-nonce]")?.content ?? "";
 
@@ -63,7 +68,7 @@ export default function Editor(options: EditorOptions) {
                     EditorView.cspNonce.of(nonce()),
                     Prec.highest(keymap.of([run])),
                     // Tab accepts a completion, and else moves the focus as everywhere
-                    keymap.of([{ key: "Tab", run: acceptCompletion }]),
+                    keymap.of([{ key: "Tab", run: complete }]),
                     keymap.of([...closeBracketsKeymap, ...completionKeymap, ...historyKeymap, ...defaultKeymap]),
                     lineNumbers(),
                     highlightActiveLine(),
@@ -75,7 +80,12 @@ export default function Editor(options: EditorOptions) {
                     EditorView.lineWrapping,
                     colours,
                     placeholder("MATCH (n) RETURN n LIMIT 25"),
-                    autocompletion({ override: [completion(() => latest.current.schema)], icons: false }),
+                    // Enter must end the line, unless an arrow key has selected a completion
+                    autocompletion({
+                        selectOnOpen: false,
+                        override: [completion(() => latest.current.schema)],
+                        icons: false,
+                    }),
                     language.current.of(cypher(latest.current.schema)),
                     linter(
                         async ({ state }) =>

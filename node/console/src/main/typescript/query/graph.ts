@@ -1,83 +1,67 @@
-/** The nodes and relationships in the cells of a result. */
-import type { Json, Schema } from "../base/api";
-import { type EdgeCell, type NodeCell, caption, cell, hue, keyText } from "../base/values";
+/** The nodes and relationships in the cells of a result, and their differences from those of another version. */
+import type { Json } from "../base/api";
+import { type EdgeCell, type NodeCell, cell, differing, keyText } from "../base/values";
+import type { Item } from "../drawing/items";
 
-export interface DrawnNode {
-    id: string;
-    node: NodeCell;
-    caption: string;
-    hue: string;
+export type Entity = NodeCell | EdgeCell;
+
+export interface Element extends Pick<Item, "id" | "state" | "changed" | "ends"> {
+    entity: Entity;
+    /** A changed entity in the other version. */
+    before?: Entity;
 }
 
-export interface DrawnEdge {
-    id: string;
-    type: string;
-    from: string;
-    to: string;
-}
+export const isNode = (entity: Entity): entity is NodeCell => "key" in entity;
 
-export interface DrawnGraph {
-    nodes: Map<string, DrawnNode>;
-    edges: Map<string, DrawnEdge>;
-}
+/** @param type empty in an open graph, where the key alone identifies a node */
+export const nodeId = (type: string, key: Json): string => `node ${JSON.stringify([type, keyText(key)])}`;
 
-/** More would take longer to draw than to read as a table. */
-export const NODES_MAX = 50_000;
+export const cellId = (entity: Entity): string =>
+    isNode(entity) ? nodeId(entity.labels ? "" : entity.type, entity.key) : `edge ${entity.id}`;
 
-export const nodeId = (type: string, key: Json): string => `${type}\u0000${keyText(key)}`;
+export const endIds = ({ ends = ["", ""], from = null, to = null }: EdgeCell): [string, string] => [
+    nodeId(ends[0], from),
+    nodeId(ends[1], to),
+];
 
-/** In an open graph the key alone identifies a node. */
-export const cellId = (node: NodeCell): string => nodeId(node.labels ? "" : node.type, node.key);
-
-/** The node types at the ends of a relationship, as {@link nodeId} wants them. */
-export const endTypes = (schema: Schema | undefined, edge: string): { from: string; to: string } | undefined =>
-    schema?.open ? { from: "", to: "" } : schema?.edges.find((each) => each.name === edge);
-
-export function graphOf(rows: Json[][], schema: Schema | undefined): DrawnGraph {
-    const graph: DrawnGraph = { nodes: new Map(), edges: new Map() };
-    const edges: EdgeCell[] = [];
-    const addNode = (node: NodeCell) => {
-        const id = cellId(node);
-        if (!graph.nodes.has(id) && graph.nodes.size < NODES_MAX) {
-            const text = caption(schema, node.type, node.key, node.properties, node.caption);
-            graph.nodes.set(id, { id, node, caption: text, hue: hue(schema, node.type) });
-        }
-    };
-    const add = (value: Json) => {
-        const found = cell(value);
-        switch (found.kind) {
-            case "node":
-                addNode(found.node);
-                break;
-            case "edge":
-                edges.push(found.edge);
-                break;
-            case "path":
-                [...found.path.nodes, ...found.path.edges].forEach(add);
-                break;
-            case "list":
-                found.items.forEach(add);
-                break;
-            case "map":
-                Object.values(found.members).forEach(add);
-                break;
-        }
-    };
-    rows.forEach((row) => row.forEach(add));
-    edges.forEach((edge) => addEdge(graph, schema, edge));
-    return graph;
-}
-
-/** Adds a relationship if both of its nodes are in the result. */
-function addEdge(graph: DrawnGraph, schema: Schema | undefined, edge: EdgeCell): void {
-    const type = endTypes(schema, edge.edge ?? edge.type);
-    if (!type || edge.from === undefined || edge.to === undefined) {
-        return;
+/** The entities at any depth of a value, by their ids. */
+export function entitiesOf(value: Json, all = new Map<string, Entity>()): Map<string, Entity> {
+    const found = cell(value);
+    const add = (values: Json[]) => values.forEach((each) => entitiesOf(each, all));
+    switch (found.kind) {
+        case "node":
+            return all.set(cellId(found.node), found.node);
+        case "edge":
+            return all.set(cellId(found.edge), found.edge);
+        case "path":
+            add([found.path.nodes, found.path.edges]);
+            break;
+        case "list":
+            add(found.items);
+            break;
+        case "map":
+            add(Object.values(found.members));
     }
-    const from = nodeId(type.from, edge.from);
-    const to = nodeId(type.to, edge.to);
-    if (graph.nodes.has(from) && graph.nodes.has(to)) {
-        const id = edge.id ?? `${edge.type}\u0000${from}\u0000${to}\u0000${JSON.stringify(edge.properties)}`;
-        graph.edges.set(id, { id, type: edge.type, from, to });
-    }
+    return all;
+}
+
+/** The properties, and the labels of an open graph's node under a name of their own. */
+export const valuesOf = (entity: Entity): Record<string, Json> =>
+    isNode(entity) && entity.labels ? { ...entity.properties, ":labels": entity.labels.toSorted() } : entity.properties;
+
+/** The entities of both versions, each with its change from `base` to `now`. */
+export function elementsOf(now: Map<string, Entity>, base = now): Element[] {
+    return [...new Map([...base, ...now])].map(([id, entity]) => {
+        const before = base.get(id);
+        const changed = before && before !== entity ? differing(valuesOf(before), valuesOf(entity)) : [];
+        const state = !before ? "added" : !now.has(id) ? "removed" : changed.length > 0 ? "changed" : "same";
+        return {
+            id,
+            entity,
+            state,
+            changed,
+            ...(before && { before }),
+            ...(!isNode(entity) && { ends: endIds(entity) }),
+        };
+    });
 }

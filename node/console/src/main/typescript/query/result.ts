@@ -1,7 +1,7 @@
-/** The result of the last query of a tab. Rows are added while they arrive. */
+/** The results of the last query or script of a tab. Rows are added while they arrive. */
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { Json, QueryHeader, QuerySummary } from "../base/api";
-import { type QueryText, ROWS_MAX, run } from "./run";
+import { type QueryText, ROWS_MAX, check, run } from "./run";
 
 export interface Result {
     query: QueryText;
@@ -13,58 +13,61 @@ export interface Result {
     running: boolean;
 }
 
-export interface Runner {
-    result: Result | undefined;
-    start: (query: QueryText) => void;
-    stop: () => void;
-}
-
-/** Runs one query at a time. The former result stays until the first rows of the next one. */
-export function useRunner(graph: string, onWritten: () => void): Runner {
-    const [result, setResult] = useState<Result>();
+/**
+ * Runs one statement at a time, each in its own transaction, and stops at the first failure. The former result stays
+ * until the first rows of the next one. A statement that has not run has neither a summary nor an error.
+ */
+export function useRunner(graph: string, onWritten: () => void) {
+    const [{ results, index }, setShown] = useState({ results: [] as Result[], index: 0 });
     const control = useRef<AbortController>(null);
     const stop = useCallback(() => control.current?.abort(), []);
     useEffect(() => stop, [stop]);
 
-    const start = (query: QueryText) => {
+    const start = async (query: QueryText) => {
         stop();
         const own = new AbortController();
         control.current = own;
-        const next: Result = { query, rows: [], running: true };
+        const waiting = (cypher: string): Result => ({ query: { ...query, cypher }, rows: [], running: false });
+        let all = [waiting(query.cypher)];
+        let next = all[0]!;
         let frame = 0;
         const show = () => {
+            cancelAnimationFrame(frame);
             frame = 0;
             if (control.current === own) {
-                setResult({ ...next });
+                setShown({ results: all.map((each) => ({ ...each })), index: all.indexOf(next) });
             }
         };
-        const change = () => {
-            // many groups of rows can arrive between two frames
-            frame ||= requestAnimationFrame(show);
-        };
-        setResult((before) => (before ? { ...before, running: true } : next));
         const listener = {
             header: (header: QueryHeader) => void (next.header = header),
             rows: (rows: Json[][]) => {
                 next.rows.push(...rows);
-                change();
+                // many groups of rows can arrive between two frames
+                frame ||= requestAnimationFrame(show);
             },
         };
-        run(graph, query, ROWS_MAX, listener, own.signal)
-            .then((summary) => {
-                next.summary = summary;
-                if (summary.written) {
-                    onWritten();
+        setShown((old) => ({ results: [{ ...(old.results[old.index] ?? next), running: true }], index: 0 }));
+        try {
+            if (query.cypher.includes(";")) {
+                all = (await check(graph, query.cypher, query.at, own.signal)).statements.map(waiting);
+            }
+            for (next of all) {
+                next.running = true;
+                if (all.length > 1) {
+                    show();
                 }
-            })
-            .catch((error: Error) => {
-                next.error = own.signal.aborted ? new Error("The query was stopped.") : error;
-            })
-            .finally(() => {
+                next.summary = await run(graph, next.query, ROWS_MAX, listener, own.signal);
                 next.running = false;
-                cancelAnimationFrame(frame);
-                show();
-            });
+            }
+        } catch (error) {
+            next.error = own.signal.aborted ? new Error("The query was stopped.") : (error as Error);
+            next.running = false;
+        }
+        show();
+        if (all.some((each) => each.summary?.written)) {
+            onWritten();
+        }
     };
-    return { result, start, stop };
+    const choose = (index: number) => setShown((old) => ({ ...old, index }));
+    return { results, result: results[index], choose, start: (query: QueryText) => void start(query), stop };
 }

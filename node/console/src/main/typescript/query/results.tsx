@@ -1,20 +1,22 @@
-/** The rows of a result as table, drawing and plan, and the node that the user has chosen. */
-import { Suspense, lazy, useEffect, useMemo, useRef, useState } from "react";
-import { ArrowUpRight, X } from "lucide-react";
-import type { Json, Schema } from "../base/api";
-import { Link, Placeholder } from "../base/parts";
+/** The rows of a result as table, drawing and plan, and the element that the user has selected. */
+import { useEffect, useMemo, useReducer, useState } from "react";
+import { ArrowUpRight, Maximize2, Spline, X } from "lucide-react";
+import type { Schema } from "../base/api";
+import { plural } from "../base/format";
+import { Button, Failure, Link } from "../base/parts";
 import type { Result as Shown } from "../base/place";
-import { type NodeCell, caption, keyText } from "../base/values";
-import { Labels, type Neighbours, NodeHistory, Properties, Relationships, neighbourQuery } from "./details";
-import { type DrawnGraph, cellId, graphOf } from "./graph";
+import { caption, hue, keyText, lookOf, text } from "../base/values";
+import { Drawing, type Item, States, Tool, signs } from "../drawing/items";
+import { revision } from "./at";
+import { EntityHistory, Labels, type Neighbours, Properties, Relationships } from "./details";
+import { NEIGHBOURS, useExploration } from "./exploration";
+import { type Element, cellId, isNode, valuesOf } from "./graph";
+import { Legend } from "./legend";
 import { Plan } from "./plan";
 import type { Result } from "./result";
-import { ask } from "./run";
 import { Table } from "./table";
+import { brief } from "./vector";
 
-const Drawing = lazy(() => import("./drawing"));
-
-const NEIGHBOURS = 50;
 const CHANGES = 5;
 
 interface BodyOptions {
@@ -23,75 +25,102 @@ interface BodyOptions {
     schema: Schema | undefined;
     show: Shown;
     writes: boolean;
+    /** The version that the drawing compares the result with. */
+    base: string | undefined;
+    refresh: () => void;
 }
 
-/** The graph of the result with the neighbours that the user has added. */
-function useDrawn({ result, schema }: BodyOptions): [DrawnGraph, (rows: Json[][]) => void] {
-    const [added, setAdded] = useState<Json[][]>([]);
-    useEffect(() => setAdded([]), [result.header]);
-    // a layout for each group of rows would move the nodes all the time
-    const rows = useRef<Json[][]>(result.running ? [] : result.rows);
-    if (!result.running) {
-        rows.current = result.rows;
-    }
-    const drawn = useMemo(() => graphOf([...rows.current, ...added], schema), [rows.current, added, schema]);
-    return [drawn, (rows) => setAdded((before) => [...before, ...rows])];
+/** The nodes, and the relationships that have both of their nodes. */
+function itemsOf(graph: string, schema: Schema | undefined, elements: Element[]): Item[] {
+    const ids = new Set(elements.map((each) => each.id));
+    return elements
+        .filter(({ ends = [] }) => ends.every((id) => ids.has(id)))
+        .map((element) => {
+            const { type, properties } = element.entity;
+            const own = lookOf(graph, type).caption;
+            const name =
+                own !== undefined && Object.hasOwn(properties, own) ? text(properties[own]) : caption(element.entity);
+            return { ...element, type, caption: name, hue: hue(schema, type) };
+        });
 }
 
-export function ResultBody(options: BodyOptions) {
-    const { graph, result, schema, show, writes } = options;
-    const [chosen, setChosen] = useState<NodeCell | null>(null);
-    // the node belongs to the rows of one query; it stays while the same query moves in time
-    const [chosenIn, setChosenIn] = useState(result.query.cypher);
-    if (chosenIn !== result.query.cypher) {
-        setChosenIn(result.query.cypher);
-        setChosen(null);
-    }
-    const [drawn, add] = useDrawn(options);
-    const selected = chosen && cellId(chosen);
-    const header = result.header!;
-    const expand = async (node: NodeCell, kind: Neighbours) => {
-        const { cypher, parameters } = neighbourQuery(schema!, node, kind, NEIGHBOURS);
-        add(await ask(graph, cypher, { at: header.commit, parameters }));
-    };
-    const expandAll = async (id: string) => {
-        const node = drawn.nodes.get(id)?.node;
-        if (node && schema) {
-            const types = schema.edges.flatMap((each): Neighbours[] => [
-                ...(each.from === node.type
-                    ? [{ edge: each.relationshipType, type: each.to, outgoing: true, number: 0 }]
-                    : []),
-                ...(each.to === node.type
-                    ? [{ edge: each.relationshipType, type: each.from, outgoing: false, number: 0 }]
-                    : []),
-            ]);
-            await Promise.all(types.map((kind) => expand(node, kind)));
-        }
-    };
+/** Its state belongs to the text of one query, and stays while that query moves in time. */
+export function ResultBody({ graph, result, schema, show, writes, base, refresh }: BodyOptions) {
+    const [selected, select] = useState<string | null>(null);
+    const [connects, setConnects] = useState(false);
+    const [isFull, setFull] = useState(false);
+    const [looks, restyle] = useReducer((version: number) => version + 1, 0);
+    const { elements, expand, baseCommit, notes, error } = useExploration(graph, result, schema, base, connects);
+    const items = useMemo(() => itemsOf(graph, schema, elements), [elements, schema, looks]);
+    const legend = useMemo(
+        () => schema && <Legend schema={schema} elements={elements} onChange={restyle} onStored={refresh} />,
+        [items],
+    );
+    useEffect(() => {
+        const leave = ({ key }: KeyboardEvent) =>
+            key === "Escape" && !document.querySelector(":popover-open, :modal") && setFull(false);
+        addEventListener("keydown", leave);
+        return () => removeEventListener("keydown", leave);
+    }, []);
     if (show === "plan") {
         return <Plan graph={graph} query={result.query} writes={writes} />;
     }
-    const draws = show === "graph" && drawn.nodes.size > 0;
+    const header = result.header!;
+    const chosen = elements.find((each) => each.id === selected);
+    const draws = show === "graph" && items.length > 0;
+    const expandNode = (id: string, kind?: Neighbours) => {
+        const entity = elements.find((each) => each.id === id)?.entity;
+        if (entity && isNode(entity) && !base) {
+            void expand(entity, kind);
+        }
+    };
+    const loose = elements.length - items.length;
+    const allNotes = [
+        baseCommit &&
+            `Changes of the result from ${revision(base!)} to ${revision(header.at)}. Nodes cannot be expanded in a comparison.`,
+        loose > 0 && `Not drawn: ${plural(loose, "relationship")} with a node that the query does not return.`,
+        ...notes,
+    ];
+    const warnings = [
+        ...(result.summary?.warnings ?? []),
+        ...(baseCommit && !draws ? ["Only the drawing compares versions, and the query must return nodes."] : []),
+    ];
     return (
-        <div className={chosen ? "result-body with-node" : "result-body"}>
+        <div className={["result-body", chosen && "with-node", isFull && draws && "full"].filter(Boolean).join(" ")}>
             <div className="result-rows">
+                {error && <Failure error={error} />}
                 {draws && (
-                    <Suspense
-                        fallback={
-                            <div className="drawing">
-                                <Placeholder />
-                            </div>
+                    <Drawing
+                        items={items}
+                        selected={selected}
+                        onSelect={select}
+                        onExpand={expandNode}
+                        legend={
+                            <>
+                                {baseCommit && <States items={items} />}
+                                {legend}
+                            </>
                         }
-                    >
-                        <Drawing
-                            graph={drawn}
-                            selected={selected}
-                            onExpand={(id) => void expandAll(id)}
-                            onSelect={(id) => setChosen(id === null ? null : (drawn.nodes.get(id)?.node ?? null))}
-                        />
-                    </Suspense>
+                        tools={
+                            <>
+                                <Tool
+                                    name="Draw all relationships between these nodes"
+                                    icon={<Spline />}
+                                    on={connects}
+                                    run={() => setConnects(!connects)}
+                                />
+                                <Tool
+                                    name="Full window"
+                                    icon={<Maximize2 />}
+                                    on={isFull}
+                                    run={() => setFull(!isFull)}
+                                />
+                            </>
+                        }
+                        notes={allNotes.map((note) => note && <p key={note}>{note}</p>)}
+                    />
                 )}
-                {result.summary?.warnings?.map((warning) => (
+                {warnings.map((warning) => (
                     <p key={warning} className="changed query-warning" role="status">
                         {warning}
                     </p>
@@ -99,80 +128,90 @@ export function ResultBody(options: BodyOptions) {
                 {result.rows.length === 0 && !result.running ? (
                     <p className="empty">The query has no rows.</p>
                 ) : (
-                    <Table header={header} rows={result.rows} schema={schema} selected={selected} onNode={setChosen} />
+                    <Table
+                        header={header}
+                        rows={result.rows}
+                        schema={schema}
+                        selected={selected}
+                        onSelect={(entity) => select(cellId(entity))}
+                    />
                 )}
             </div>
             {chosen && (
                 <Inspector
                     graph={graph}
-                    at={header.at}
-                    commit={header.commit}
-                    node={chosen}
+                    version={chosen.state === "removed" ? { at: base!, commit: baseCommit! } : header}
+                    element={chosen}
                     schema={schema}
-                    onClose={() => setChosen(null)}
-                    onShow={draws ? (kind) => void expand(chosen, kind) : undefined}
+                    onClose={() => select(null)}
+                    onShow={draws && !base ? (kind) => expandNode(chosen.id, kind) : undefined}
                 />
             )}
         </div>
     );
 }
 
-function Inspector({
-    graph,
-    at,
-    commit,
-    node,
-    schema,
-    onClose,
-    onShow,
-}: {
+interface InspectorOptions {
     graph: string;
-    at: string;
-    commit: string;
-    node: NodeCell;
+    version: { at: string; commit: string };
+    element: Element;
     schema: Schema | undefined;
     onClose: () => void;
     onShow: ((kind: Neighbours) => void) | undefined;
-}) {
-    const isBranch = !/^co_|^\d{4}-|~/.test(at);
+}
+
+function Inspector({ graph, version: { at, commit }, element, schema, onClose, onShow }: InspectorOptions) {
+    const { entity, state, changed, before } = element;
+    const expander = (kind: Neighbours) =>
+        onShow && (
+            <Button small onClick={() => onShow(kind)}>
+                {kind.number > NEIGHBOURS ? `+${NEIGHBOURS}` : "Show"}
+            </Button>
+        );
     return (
-        <aside className="inspector" aria-label="Node">
+        <aside className="inspector" aria-label={isNode(entity) ? "Node" : "Relationship"}>
             <div className="row">
-                <Labels node={node} schema={schema} />
+                <Labels node={entity} schema={schema} />
                 <span className="space" />
-                <Link
-                    to={{ view: "node", graph, type: node.type, key: keyText(node.key), at }}
-                    aria-label="Open the page of the node"
-                    className="icon"
-                >
-                    <ArrowUpRight />
-                </Link>
-                <button type="button" className="icon" aria-label="Close" onClick={onClose}>
-                    <X />
-                </button>
+                {isNode(entity) && (
+                    <Link
+                        to={{ view: "node", graph, type: entity.type, key: keyText(entity.key), at }}
+                        aria-label="Open the page of the node"
+                        className="icon"
+                    >
+                        <ArrowUpRight />
+                    </Link>
+                )}
+                <Tool name="Close" icon={<X />} run={onClose} />
             </div>
-            <h2 className="name">{caption(schema, node.type, node.key, node.properties, node.caption)}</h2>
-            <Properties node={node} schema={schema} />
-            <h3>Relationships</h3>
-            <Relationships
-                graph={graph}
-                at={commit}
-                node={node}
-                schema={schema}
-                action={(kind) =>
-                    onShow && (
-                        <button type="button" className="button small" onClick={() => onShow(kind)}>
-                            Show
-                        </button>
-                    )
-                }
-            />
-            {isBranch && (
+            <h2 className="name">{caption(entity)}</h2>
+            {!isNode(entity) && (
+                <p className="muted">
+                    <bdi>{entity.endNames?.[0] ?? text(entity.from)}</bdi> →{" "}
+                    <bdi>{entity.endNames?.[1] ?? text(entity.to)}</bdi>
+                </p>
+            )}
+            {state !== "same" && (
+                <p className={state}>
+                    {signs[state]} {state}
+                </p>
+            )}
+            {changed.map((name) => (
+                <p key={name}>
+                    <code>{name}</code> <bdi className="faint">{brief(valuesOf(before!)[name])}</bdi> →{" "}
+                    <bdi>{brief(valuesOf(entity)[name])}</bdi>
+                </p>
+            ))}
+            {isNode(entity) && (
                 <>
-                    <h3>History</h3>
-                    <NodeHistory graph={graph} branch={at} node={node} limit={CHANGES} />
+                    <h3>Relationships</h3>
+                    <Relationships graph={graph} at={commit} node={entity} schema={schema} action={expander} />
                 </>
             )}
+            {Object.keys(entity.properties).length > 0 && <h3>Properties</h3>}
+            <Properties entity={entity} schema={schema} />
+            <h3>History</h3>
+            <EntityHistory graph={graph} at={commit} entity={entity} limit={CHANGES} />
         </aside>
     );
 }

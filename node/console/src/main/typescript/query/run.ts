@@ -9,6 +9,7 @@ export interface QueryText {
     cypher: string;
     at: string;
     parameters: Record<string, Json>;
+    readOnly?: boolean;
 }
 
 const path = (graph: string, action: string): string => `/v1/graphs/${encodeURIComponent(graph)}/query${action}`;
@@ -59,6 +60,8 @@ export async function run(
     return summary;
 }
 
+type Answer = { commit: string; rows: Json[][]; truncated: boolean };
+
 interface AskOptions {
     at?: string | undefined;
     parameters?: Record<string, Json>;
@@ -67,17 +70,14 @@ interface AskOptions {
     signal?: AbortSignal;
 }
 
-/** The rows of a small query that only reads, with the types of values. */
-export async function ask(graph: string, cypher: string, options: AskOptions = {}): Promise<Json[][]> {
+/** The result of a small query that only reads, with the types of values. */
+export function read(graph: string, cypher: string, options: AskOptions = {}): Promise<Answer> {
     const { at = "main", parameters = {}, maxRows = 1000, timeoutMs = 10_000, signal } = options;
     const body = { cypher, at, parameters, maxRows, timeoutMs, readOnly: true };
-    const answer = await request<{ rows: Json[][] }>(
-        "POST",
-        path(graph, "?values=typed&numbers=safe"),
-        signal ? { body, signal } : { body },
-    );
-    return answer.rows;
+    return request<Answer>("POST", path(graph, "?values=typed&numbers=safe"), signal ? { body, signal } : { body });
 }
+
+export const ask = async (...given: Parameters<typeof read>): Promise<Json[][]> => (await read(...given)).rows;
 
 export const check = (graph: string, cypher: string, at: string, signal: AbortSignal): Promise<QueryCheck> =>
     request<QueryCheck>("POST", path(graph, "/check"), { body: { cypher, at }, signal });

@@ -1,9 +1,9 @@
 /** The rows of a result. Only those in view are in the page, so ten thousand are as fast as ten. */
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Json, QueryHeader, Schema } from "../base/api";
-import { type NodeCell, caption, cell } from "../base/values";
+import { caption, cell } from "../base/values";
 import { Value } from "./cells";
-import { cellId } from "./graph";
+import { type Entity, cellId } from "./graph";
 import { brief } from "./vector";
 
 const ROW = 29;
@@ -12,40 +12,42 @@ const SAMPLE = 100;
 const CHARACTER = 7.3;
 const WIDTH_MIN = 84;
 const WIDTH_MAX = 380;
+/** A few columns can be wider, up to this sum. */
+const WIDTH_SHARED = 1000;
 
 interface TableOptions {
     header: QueryHeader;
     rows: Json[][];
     schema: Schema | undefined;
     selected: string | null;
-    onNode: (node: NodeCell) => void;
+    onSelect: (entity: Entity) => void;
 }
 
 /** The number of characters that a cell shows. */
-function length(value: Json | undefined, schema: Schema | undefined): number {
+function length(value: Json | undefined): number {
     const found = cell(value);
     switch (found.kind) {
         case "node":
-            return (
-                caption(schema, found.node.type, found.node.key, found.node.properties, found.node.caption).length + 2
-            );
+            return caption(found.node).length + 2;
         case "edge":
-            return found.edge.type.length + 2;
+            return found.edge.type.length + (found.edge.name?.length ?? 0) + 3;
         case "path":
-            return found.path.nodes.reduce<number>((sum, node) => sum + length(node, schema) + 2, 0);
+            return [...found.path.nodes, ...found.path.edges].reduce<number>((sum, each) => sum + length(each) + 3, 0);
         default:
             return brief(value).length;
     }
 }
 
 /** Widths from the first rows, so that columns do not move while the user scrolls. */
-function widths(header: QueryHeader, rows: Json[][], schema: Schema | undefined): number[] {
+function widths(header: QueryHeader, rows: Json[][]): number[] {
     return header.columns.map((column, index) => {
-        const longest = Math.max(
-            column.name.length + 4,
-            ...rows.slice(0, SAMPLE).map((row) => length(row[index], schema)),
+        const longest = Math.max(column.name.length + 4, ...rows.slice(0, SAMPLE).map((row) => length(row[index])));
+        return Math.round(
+            Math.max(
+                WIDTH_MIN,
+                Math.min(Math.max(WIDTH_MAX, WIDTH_SHARED / header.columns.length), longest * CHARACTER + 26),
+            ),
         );
-        return Math.round(Math.max(WIDTH_MIN, Math.min(WIDTH_MAX, longest * CHARACTER + 26)));
     });
 }
 
@@ -62,12 +64,12 @@ function nodeType(rows: Json[][], index: number): string {
     return types.size === 1 ? [...types][0]! : "";
 }
 
-export function Table({ header, rows, schema, selected, onNode }: TableOptions) {
+export function Table({ header, rows, schema, selected, onSelect }: TableOptions) {
     const scroller = useRef<HTMLDivElement>(null);
     const [from, setFrom] = useState(0);
     const [height, setHeight] = useState(600);
     const sampled = Math.min(rows.length, SAMPLE);
-    const columns = useMemo(() => widths(header, rows, schema), [header, sampled, schema]);
+    const columns = useMemo(() => widths(header, rows), [header, sampled]);
     const types = useMemo(() => header.columns.map((_, index) => nodeType(rows, index)), [header, sampled]);
 
     useEffect(() => {
@@ -86,7 +88,9 @@ export function Table({ header, rows, schema, selected, onNode }: TableOptions) 
         selected !== null &&
         row.some((value) => {
             const found = cell(value);
-            return found.kind === "node" && cellId(found.node) === selected;
+            return (
+                (found.kind === "node" ? cellId(found.node) : found.kind === "edge" && cellId(found.edge)) === selected
+            );
         });
     return (
         <div
@@ -125,7 +129,7 @@ export function Table({ header, rows, schema, selected, onNode }: TableOptions) 
                         >
                             {row.map((value, column) => (
                                 <td key={column} className={isNumber(header.columns[column]!.type) ? "number" : ""}>
-                                    <Value value={value} schema={schema} onNode={onNode} />
+                                    <Value value={value} schema={schema} onNode={onSelect} onEdge={onSelect} />
                                 </td>
                             ))}
                             <td />

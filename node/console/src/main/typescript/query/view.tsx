@@ -1,5 +1,5 @@
 /** Queries on one graph: editor, table, drawing and plan. */
-import { Suspense, lazy, useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, Suspense, lazy, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { Download, ListTree, Play, Plus, Square, Table2, Waypoints, X } from "lucide-react";
 import type { QueryCheck, Schema } from "../base/api";
 import { client, useSchema } from "../base/data";
@@ -10,7 +10,7 @@ import { type Place, type Result as Shown, address, rename } from "../base/place
 import { captionProperty } from "../base/values";
 import { Bar } from "../frame";
 import { CommitLink } from "../views/commits";
-import { AtPicker } from "./at";
+import { AtPicker, BasePicker } from "./at";
 import { Timeline } from "./timeline";
 import { download } from "./export";
 import { edgePattern, name } from "./names";
@@ -30,7 +30,7 @@ function example(schema: Schema): string {
     if (edge) {
         return `MATCH ${edgePattern(edge, "r")}\nRETURN a, r, b LIMIT 50`;
     }
-    const type = schema.nodes.find((each) => captionProperty(each)) ?? schema.nodes[0];
+    const type = schema.nodes.find((each) => captionProperty(schema, each.name)) ?? schema.nodes[0];
     return type ? `MATCH (n:${name(type.name)})\nRETURN n LIMIT 50` : "";
 }
 
@@ -125,6 +125,26 @@ function Summary({ result }: { result: Result }) {
     );
 }
 
+type StatementOptions = { results: Result[]; shown: Result | undefined; choose: (index: number) => void };
+
+/** The outcome of each statement of a script. */
+const Statements = ({ results, shown, choose }: StatementOptions) => (
+    <div className="statements" role="group" aria-label="Statements">
+        {results.map((each, index) => (
+            <button key={index} type="button" aria-pressed={each === shown} onClick={() => choose(index)}>
+                <code className="ellipsis">{each.query.cypher}</code>
+                {each.error ? (
+                    <span className="removed">failed</span>
+                ) : each.summary || each.running ? (
+                    <Summary result={each} />
+                ) : (
+                    "not run"
+                )}
+            </button>
+        ))}
+    </div>
+);
+
 /** A link to the same rows: the branch is replaced by the commit that was read. */
 const linkTo = (place: QueryPlace, result: Result): string =>
     new URL(
@@ -137,16 +157,20 @@ function ResultBar({
     result,
     show,
     setShow,
+    children,
 }: {
+    children: ReactNode;
     place: QueryPlace;
     result: Result;
     show: Shown;
     setShow: (show: Shown) => void;
 }) {
+    const [error, setError] = useState<Error>();
+    useEffect(() => setError(undefined), [result.header]);
     const save = (format: "csv" | "json") => ({
         id: format,
         text: format === "csv" ? "CSV" : "JSON, one object a line",
-        run: () => void download(place.graph, result.query, format),
+        run: () => void download(place.graph, { ...result.query, readOnly: true }, format).catch(setError),
     });
     return (
         <div className="result-bar">
@@ -162,6 +186,7 @@ function ResultBar({
             />
             <Summary result={result} />
             <span className="space" />
+            {children}
             {result.header && (
                 <span className="commit" title={result.header.commit}>
                     <CommitLink graph={place.graph} id={result.header.commit} />
@@ -177,6 +202,7 @@ function ResultBar({
                 <span>Export</span>
             </PickerButton>
             <CopyButton text={() => linkTo(place, result)}>Copy link</CopyButton>
+            {error && <Failure error={new Error(`Cannot export the rows: ${error.message}`)} />}
         </div>
     );
 }
@@ -219,7 +245,9 @@ export default function QueryView({ place }: { place: QueryPlace }) {
     const { tabs, change, tab, update } = useOpenTabs(place, schema);
     const [checked, setChecked] = useState<QueryCheck | null>(null);
     const [show, setShow] = useState<Shown>(place.show ?? "graph");
-    const { result, start, stop } = useRunner(graph, () => void client.invalidateQueries());
+    const [base, setBase] = useState(place.base);
+    useEffect(() => setBase(place.base), [place.base]);
+    const { results, result, choose, start, stop } = useRunner(graph, () => void client.invalidateQueries());
     const checks = useRef<AbortController>(null);
     const at = viewOf(tab);
     const parameters = useMemo(() => (tab.text.trim() === "" ? [] : (checked?.parameters ?? [])), [tab.text, checked]);
@@ -229,7 +257,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
     const runNow = () => {
         if (tab.text.trim() !== "") {
             ran.current = keyOf(at, tab.text);
-            rename({ view: "query", graph, at, show, text: tab.text });
+            rename({ view: "query", graph, base, at, show, text: tab.text });
             start({ cypher: tab.text, at, parameters: parameterValues(tab, parameters) });
         }
     };
@@ -239,14 +267,21 @@ export default function QueryView({ place }: { place: QueryPlace }) {
         update({ moment });
         if (result && checked && !checked.writes) {
             ran.current = keyOf(next, tab.text);
-            rename({ view: "query", graph, at: next, show, text: tab.text });
-            start({ cypher: tab.text, at: next, parameters: parameterValues(tab, parameters) });
+            rename({ view: "query", graph, base, at: next, show, text: tab.text });
+            start({ cypher: tab.text, at: next, readOnly: true, parameters: parameterValues(tab, parameters) });
         }
     };
     const setShown = (next: Shown) => {
         setShow(next);
-        rename({ view: "query", graph, at, show: next, text: tab.text });
+        rename({ view: "query", graph, base, at, show: next, text: tab.text });
     };
+    const compare = (next?: string) => {
+        setBase(next);
+        setShow("graph");
+        rename({ view: "query", graph, base: next, at, text: tab.text });
+    };
+    const refresh = () =>
+        results.length === 1 && checked?.writes === false && start({ ...result!.query, readOnly: true });
     const checkText = async (text: string): Promise<QueryCheck | null> => {
         checks.current?.abort();
         checks.current = new AbortController();
@@ -270,7 +305,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                 setChecked(found);
                 if (!found.writes && found.parameters.length === 0) {
                     ran.current = keyOf(linkAt, text);
-                    start({ cypher: text, at: linkAt, parameters: {} });
+                    start({ cypher: text, at: linkAt, parameters: {}, readOnly: true });
                 }
             },
             () => undefined,
@@ -292,7 +327,7 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                             parameters={parameterValues(tab, parameters)}
                             writes={checked?.writes ?? false}
                         />
-                        {result?.running ? (
+                        {results.some((each) => each.running) ? (
                             <Button onClick={stop}>
                                 <Square /> Stop
                             </Button>
@@ -325,10 +360,18 @@ export default function QueryView({ place }: { place: QueryPlace }) {
                 </Suspense>
             </div>
             <Parameters names={parameters} tab={tab} update={update} />
-            {result && <ResultBar place={{ ...place, show }} result={result} show={show} setShow={setShown} />}
+            {results.length > 1 && <Statements results={results} shown={result} choose={choose} />}
+            {result && (
+                <ResultBar place={{ ...place, show, base }} result={result} show={show} setShow={setShown}>
+                    <BasePicker graph={graph} branch={tab.branch} base={base} onChange={compare} />
+                </ResultBar>
+            )}
             {result?.error && <Failure error={result.error} />}
             {result?.header && (
                 <ResultBody
+                    key={result.query.cypher}
+                    base={base}
+                    refresh={refresh}
                     graph={graph}
                     result={result}
                     schema={schema}

@@ -6,12 +6,12 @@ import { graphPath, useNode } from "../base/data";
 import { plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
-import { caption, hue, text } from "../base/values";
+import { caption, differing, hue, text } from "../base/values";
 import { brief } from "../query/vector";
 import { isSingleKey } from "../overlays";
 import type { Take } from "./data";
 import { isTypable, parsed, parsedLike } from "./input";
-import { differing } from "./neighbourhood";
+
 import { Text, escaped } from "./text";
 
 /** Of a whole row, a side lists all changed properties, and others up to this number. */
@@ -154,7 +154,7 @@ function OpenConflict({
     const rivals = options.isMemory && isRivalry(conflict);
     const isNode = schema?.nodes.some((each) => !schema.open && each.name === type) ?? false;
     const node = useNode(graph, type, key, branches.into, isNode).data?.node;
-    const name = conflict.caption ?? (node && caption(schema, type, key, node.properties));
+    const name = conflict.caption ?? (node && caption(node));
 
     const resolve = async () => {
         if (take === null || busy || options.refusal) {

@@ -139,7 +139,7 @@ export function useComparisons(graph: string, { id, into }: Review, version: str
                 ...(error ? { error } : {}),
             });
         const read = async () => {
-            const response = await send("POST", `${graphPath(graph)}/compare`, {
+            const response = await send("POST", `${graphPath(graph)}/compare?values=typed&numbers=safe`, {
                 body: { to: { review: id } },
                 accept: "application/x-ndjson",
                 signal: control.signal,

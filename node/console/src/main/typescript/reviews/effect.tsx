@@ -5,7 +5,7 @@ import type { Comparison, Json, Schema, SchemaChange } from "../base/api";
 import { count, milliseconds, plural } from "../base/format";
 import { Failure, Placeholder } from "../base/parts";
 import { go } from "../base/place";
-import { type NodeCell, keyText, marked } from "../base/values";
+import { type NodeCell, keyText } from "../base/values";
 import { Value } from "../query/cells";
 import type { Comparisons } from "./data";
 
@@ -41,10 +41,10 @@ function ChangedRow({ line, schema, onNode }: RowOptions & { line: Line }) {
                     <span key={column} className="ellipsis">
                         {differs && (
                             <span className="faint">
-                                <Value value={marked(before)} schema={schema} /> →{" "}
+                                <Value value={before} schema={schema} /> →{" "}
                             </span>
                         )}
-                        <Value value={marked(value)} schema={schema} onNode={(node) => onNode(node, line)} />
+                        <Value value={value} schema={schema} onNode={(node) => onNode(node, line)} />
                     </span>
                 );
             })}

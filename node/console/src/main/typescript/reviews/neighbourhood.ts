@@ -1,35 +1,16 @@
 /** The changed part of a graph: the rows that a merge changes, and the nodes that are related to them. */
 import type { Change, Comparison, Counts, Json, NodeType, Schema } from "../base/api";
-import { type Point, arrange, separate } from "../base/forces";
+
 import { graphPath } from "../base/data";
 import { Problem, lineGroups, send } from "../base/request";
-import { type EdgeCell, type NodeCell, caption, cell, keyText, marked } from "../base/values";
-import { endTypes, nodeId } from "../query/graph";
+import { type EdgeCell, type NodeCell, caption, cell, differing, hue, keyText, plain, text } from "../base/values";
+import type { Item, State } from "../drawing/items";
+import { endIds, nodeId } from "../query/graph";
 import { name } from "../query/names";
 
-export type State = "added" | "changed" | "removed" | "same";
-
-export interface ChangedNode extends Point {
-    id: string;
-    type: string;
-    key: Json;
-    caption: string;
-    state: State;
-    /** The properties with another value. */
-    properties: string[];
-}
-
-export interface ChangedEdge {
-    id: string;
-    type: string;
-    from: string;
-    to: string;
-    state: State;
-}
-
 export interface Neighbourhood {
-    nodes: ChangedNode[];
-    edges: ChangedEdge[];
+    /** Nodes have a key. */
+    items: (Item & { key?: Json })[];
     /** Whether the graph has more around these rows than the drawing. */
     partial: boolean;
 }
@@ -37,17 +18,10 @@ export interface Neighbourhood {
 /** A larger drawing is not readable. */
 const NODES_MAX = 150;
 const ROWS_MAX = 100;
-const SPRING = 130;
-/** The most that a node needs with its labels. */
-const ROOM = { width: 165, height: 72 };
+/** Stands for the label of an open graph's node until that is read. */
+const UNKNOWN = "Node";
 
 const states: Record<Change["op"], State> = { insert: "added", update: "changed", delete: "removed" };
-
-/** The properties whose value differs. */
-export const differing = (before: Record<string, Json> = {}, after: Record<string, Json> = {}): string[] =>
-    Object.keys({ ...before, ...after }).filter(
-        (property) => JSON.stringify(before[property]) !== JSON.stringify(after[property]),
-    );
 
 /** Compares the results of a query before the merge and after it. */
 async function compare(
@@ -57,7 +31,7 @@ async function compare(
     parameters: Record<string, Json>,
     signal: AbortSignal,
 ): Promise<Comparison | undefined> {
-    const response = await send("POST", `${graphPath(graph)}/compare?numbers=safe`, {
+    const response = await send("POST", `${graphPath(graph)}/compare?values=typed&numbers=safe`, {
         body: { to: { review }, cypher, parameters, limit: ROWS_MAX },
         accept: "application/x-ndjson",
         signal,
@@ -87,9 +61,10 @@ function byKeys(schema: Schema, keys: Map<string, Json[]>, then: string) {
         if (!known || known.key.length === 0) {
             return [];
         }
-        const isPlain = known.key.every((key) =>
-            PLAIN_KEY.test(known.properties.find((each) => each.name === key)?.type ?? ""),
-        );
+        // a 64-bit integer can be a string here
+        const isPlain =
+            !/"-?\d{16,19}"/.test(JSON.stringify(values)) &&
+            known.key.every((key) => PLAIN_KEY.test(known.properties.find((each) => each.name === key)?.type ?? ""));
         const part = (key: string) => (isPlain ? `n.${name(key)}` : `toString(n.${name(key)})`);
         const composite = known.key.length > 1;
         parameters[`keys${index}`] = isPlain ? values : (JSON.parse(JSON.stringify(values, asText)) as Json[]);
@@ -103,26 +78,16 @@ const asText = (_: string, value: unknown) => (typeof value === "number" ? Strin
 
 /** Collects nodes and relationships. The first state that is known of a row stays. */
 class Collection {
-    readonly nodes = new Map<string, ChangedNode & { known: boolean }>();
-    readonly edges = new Map<string, ChangedEdge>();
+    readonly nodes = new Map<string, Item & { key: Json; known: boolean }>();
+    readonly edges = new Map<string, Item>();
+    /** For parallel relationships without a key, the ids that the changes or the comparison have for them. */
+    private readonly parallel = new Map<string, string[]>();
     partial = false;
 
     constructor(private readonly schema: Schema) {}
 
     /** @param state undefined if the node is only known as the end of a relationship */
-    node(
-        {
-            type,
-            key,
-            properties: values,
-            caption: identity,
-        }: Pick<NodeCell, "type" | "key"> & {
-            properties?: Record<string, Json> | undefined;
-            caption?: string | undefined;
-        },
-        state?: State,
-        properties: string[] = [],
-    ) {
+    node({ type, key, name }: Pick<NodeCell, "type" | "key" | "name">, state?: State, changed: string[] = []) {
         const id = nodeId(this.schema.open ? "" : type, key);
         const earlier = this.nodes.get(id);
         if (!earlier && this.nodes.size === NODES_MAX) {
@@ -130,66 +95,78 @@ class Collection {
             return;
         }
         const node = earlier ?? {
-            ...{ id, type, key, caption: keyText(key), state: "same", properties, known: false },
-            ...{ x: 0, y: 0 },
+            id,
+            type,
+            key,
+            caption: name ?? keyText(key),
+            state: "same" as State,
+            changed,
+            known: false,
         };
-        if (values) {
-            node.type = type;
-            node.caption = caption(this.schema, type, key, values, identity);
-        }
-        if (state && !node.known) {
-            Object.assign(node, { state, properties, known: true });
-        }
-        this.nodes.set(id, node);
+        const label = type === UNKNOWN ? node.type : type;
+        this.nodes.set(id, {
+            ...node,
+            type: label,
+            hue: hue(this.schema, label),
+            ...(state && !node.known && { state, changed, known: true }),
+        });
     }
 
-    edge(edge: EdgeCell, state: State) {
-        const type = endTypes(this.schema, edge.edge ?? edge.type);
-        const key = this.schema.edges.find((each) => each.name === (edge.edge ?? edge.type))?.key ?? [];
-        if (type && edge.from !== undefined && edge.to !== undefined) {
-            const from = nodeId(type.from, edge.from);
-            const to = nodeId(type.to, edge.to);
-            const id = edge.id ?? JSON.stringify([edge.type, from, to, key.map((each) => edge.properties[each])]);
-            if (!this.edges.has(id)) {
-                this.edges.set(id, { id, type: edge.type, from, to, state });
-            }
+    edge(edge: EdgeCell, state: State, source: "change" | "comparison") {
+        const ends = endIds(edge);
+        const type = this.schema.edges.find((each) => each.name === (edge.edge ?? edge.type));
+        let id = this.schema.open
+            ? edge.id!
+            : JSON.stringify([edge.type, ends, type?.key.map((each) => text(edge.properties[each]))]);
+        if (!this.schema.open && type?.multi) {
+            // a change has no element id, so the two sources are matched by counting
+            const ids = [...new Set(this.parallel.get(source + id + state)).add(edge.id!)];
+            this.parallel.set(source + id + state, ids);
+            id += state + ids.indexOf(edge.id!);
         }
+        const known = this.edges.get(id);
+        this.edges.set(id, {
+            id,
+            type: edge.type,
+            caption: caption(edge),
+            hue: "hue-0",
+            state: known?.state ?? state,
+            changed: [],
+            ends,
+        });
     }
 
     change({ op, type, edge, key = null, from = null, to = null, before, data, view }: Change) {
-        const state = states[op];
+        const [first, second] = view.nodes.map((each) => [each.text, each.key].filter(Boolean).join(" "));
         if (type !== undefined) {
-            this.node(
-                { type, key, properties: data ?? before, caption: view?.nodes[0]?.text },
-                state,
-                op === "update" ? differing(before, data) : [],
-            );
+            this.node({ type, key, name: first }, states[op], op === "update" ? differing(before, data) : []);
             return;
         }
-        const ends = this.schema.edges.find((each) => each.name === edge);
-        if (this.schema.open) {
-            [from, to].forEach((end) => this.node({ type: "Node", key: end }));
-            this.edge({ type: edge!, id: keyText(key), from, to, properties: data ?? before ?? {} }, state);
-        } else if (ends) {
-            this.node({ type: ends.from, key: from });
-            this.node({ type: ends.to, key: to });
-            this.edge(
-                { type: ends.relationshipType, edge: ends.name, from, to, properties: data ?? before ?? {} },
-                state,
-            );
+        const declared = this.schema.edges.find((each) => !this.schema.open && each.name === edge);
+        if (declared || this.schema.open) {
+            this.node({ type: declared?.from ?? UNKNOWN, key: from, name: first });
+            this.node({ type: declared?.to ?? UNKNOWN, key: to, name: second });
+            const row: EdgeCell = { type: edge!, id: keyText(key), from, to, properties: data ?? before ?? {} };
+            const typed = declared && {
+                type: declared.relationshipType,
+                edge,
+                id: view.id,
+                ends: [declared.from, declared.to],
+            };
+            this.edge(Object.assign(row, typed), states[op], "change");
         }
     }
 
     /** Adds a row of the comparison: a changed node or an end of a relationship, the relationship, the other end. */
     row(row: Json[], before: Json[] | undefined, state: State) {
-        row.map(marked).forEach((value, column) => {
+        row.forEach((value, column) => {
             const found = cell(value);
             if (found.kind === "node") {
                 this.node(found.node);
             } else if (found.kind === "edge") {
-                const old = before && cell(marked(before[column]!));
+                const old = before && cell(before[column]);
                 const same = old?.kind === "edge" && differing(old.edge.properties, found.edge.properties).length === 0;
-                this.edge(found.edge, same ? "same" : state);
+                this.edge(found.edge, same ? "same" : state, "comparison");
             }
         });
     }
@@ -198,7 +175,7 @@ class Collection {
         const keys = new Map<string, Json[]>();
         for (const node of this.nodes.values()) {
             if (which(node)) {
-                keys.set(node.type, [...(keys.get(node.type) ?? []), node.key]);
+                keys.set(node.type, [...(keys.get(node.type) ?? []), plain(node.key)]);
             }
         }
         return keys;
@@ -254,40 +231,13 @@ export async function neighbourhood(
         rows?.removed.forEach((row) => add(row, "removed"));
         rows?.changed.forEach(({ from, to }) => add(to, "changed", from));
     }
-    return placed(found);
+    const edges = [...found.edges.values()].filter(({ ends }) => ends!.every((id) => found.nodes.has(id)));
+    return { items: [...found.nodes.values(), ...edges], partial: found.partial };
 }
 
 function nodeOf([value]: Json[]): NodeCell | undefined {
-    const found = cell(marked(value ?? null));
+    const found = cell(value);
     return found.kind === "node" ? found.node : undefined;
-}
-
-function placed({ nodes, edges, partial }: Collection): Neighbourhood {
-    const all = [...nodes.values()];
-    all.forEach((node, index) => {
-        // a spiral: equal for every drawing of the same rows, with no two nodes at one place
-        const angle = index * 2.39996;
-        const radius = 40 * Math.sqrt(index);
-        Object.assign(node, { x: radius * Math.cos(angle), y: radius * Math.sin(angle) });
-    });
-    const index = new Map(all.map((node, position) => [node.id, position]));
-    const shown = [...edges.values()].filter((edge) => index.has(edge.from) && index.has(edge.to));
-    arrange(
-        all,
-        shown.filter(({ from, to }) => from !== to).map(({ from, to }) => [index.get(from)!, index.get(to)!]),
-        SPRING,
-    );
-    separate(
-        all,
-        Math.min(
-            ROOM.width,
-            44 +
-                6.5 *
-                    Math.max(0, ...all.map((each) => Math.max(each.caption.length, each.properties.join(", ").length))),
-        ),
-        ROOM.height,
-    );
-    return { nodes: all, edges: shown, partial };
 }
 
 /** How many rows the merge changes. */

@@ -27,7 +27,7 @@ export function firstQueries(schema: Schema): { title: string; text: string }[] 
     const edge = schema.edges.toSorted((a, b) => rows(b.name) - rows(a.name)).find((each) => rows(each.name) > 0);
     if (edge) {
         const from = name(edge.from);
-        const named = captionProperty(schema.nodes.find((each) => each.name === edge.from));
+        const named = captionProperty(schema, edge.from);
         queries.push(
             {
                 title: `${edge.from} nodes with ${edge.relationshipType} relationships`,

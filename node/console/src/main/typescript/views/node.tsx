@@ -6,7 +6,7 @@ import { CopyButton, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import type { Place } from "../base/place";
 import { type NodeCell, caption, cell, hue, keyText } from "../base/values";
 import { Page } from "../frame";
-import { Labels, type Neighbours, NodeHistory, Properties, neighbourQuery, useNeighbours } from "../query/details";
+import { EntityHistory, Labels, type Neighbours, Properties, neighbourQuery, useNeighbours } from "../query/details";
 import { ask } from "../query/run";
 import { brief } from "../query/vector";
 
@@ -16,8 +16,6 @@ const NEIGHBOURS = 12;
 const CHANGES = 20;
 /** Properties of a relationship in a list. */
 const SHOWN = 3;
-
-const isBranch = (at: string): boolean => !/^co_|^\d{4}-|~/.test(at);
 
 /** The nodes at the other end of relationships of one kind. */
 function Others({
@@ -55,15 +53,9 @@ function Others({
                                     to={{ view: "node", graph, type: found.node.type, key: keyText(found.node.key) }}
                                 >
                                     <TypeName hue={hue(schema, found.node.type)}>
-                                        {caption(
-                                            schema,
-                                            found.node.type,
-                                            found.node.key,
-                                            found.node.properties,
-                                            found.node.caption,
-                                        )}
+                                        <span className="ellipsis">{caption(found.node)}</span>
                                     </TypeName>
-                                    <span className="muted mono">
+                                    <span className="muted mono ellipsis">
                                         {relationship.kind === "edge" &&
                                             Object.entries(relationship.edge.properties)
                                                 .slice(0, SHOWN)
@@ -96,7 +88,7 @@ function NodeRelationships({
     node: NodeCell;
     schema: Schema;
 }) {
-    const neighbours = useNeighbours(graph, commit, schema, node);
+    const neighbours = useNeighbours(graph, commit, node);
     return (
         <Loaded of={neighbours} lines={3}>
             {(kinds) =>
@@ -105,7 +97,7 @@ function NodeRelationships({
                 ) : (
                     kinds.map((kind) => {
                         const query = neighbourQuery(schema, node, kind, 500);
-                        const literal = query.cypher.replace(/\$n\d+/g, (name) =>
+                        const literal = query.cypher.replace(/(?<== )\$(id|label)/g, (name) =>
                             JSON.stringify(query.parameters[name.slice(1)]),
                         );
                         return (
@@ -125,7 +117,7 @@ function NodeRelationships({
     );
 }
 
-export function NodeView({ place }: { place: NodePlace }) {
+export default function NodeView({ place }: { place: NodePlace }) {
     const { graph, type, key, at = "main" } = place;
     const schema = useSchema(graph, at).data;
     const found = useNode(place.graph, place.type, place.key, place.at ?? "main");
@@ -137,10 +129,7 @@ export function NodeView({ place }: { place: NodePlace }) {
         enabled: read !== "",
         placeholderData: undefined,
     });
-    const title =
-        found.data && schema
-            ? caption(schema, type, found.data.node.key, found.data.node.properties, found.data.node.caption)
-            : key;
+    const title = found.data ? caption(found.data.node) : key;
     return (
         <Page
             title={title}
@@ -161,13 +150,9 @@ export function NodeView({ place }: { place: NodePlace }) {
                     <div className="node-page">
                         <div>
                             <h2>Properties</h2>
-                            <Properties node={node} schema={schema} blame={blame.data} />
-                            {isBranch(at) && (
-                                <>
-                                    <h2>History</h2>
-                                    <NodeHistory graph={graph} branch={at} node={node} limit={CHANGES} />
-                                </>
-                            )}
+                            <Properties entity={node} schema={schema} blame={blame.data} />
+                            <h2>History</h2>
+                            <EntityHistory graph={graph} at={commit} entity={node} limit={CHANGES} />
                         </div>
                         <div>
                             <h2>Relationships</h2>

@@ -157,6 +157,12 @@ final class ConsoleTest {
 
     @Test
     @LongTier
+    void awkwardGraphWorksInABrowser() throws IOException {
+        assertThat(run("awkward.js", PackagedNode.distribution())).endsWith(PASSED);
+    }
+
+    @Test
+    @LongTier
     void reviewWorksInABrowser() throws IOException {
         assertThat(run("review.js", PackagedNode.distribution())).endsWith(PASSED);
     }

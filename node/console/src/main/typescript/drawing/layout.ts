@@ -1,0 +1,93 @@
+/** A worker that computes the positions of nodes, so that the page stays responsive. Both layouts are deterministic. */
+import { Graph, layout } from "@dagrejs/dagre";
+import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from "d3-force";
+
+export type Point = { x: number; y: number };
+export type Layout = "force" | "hierarchy";
+
+export interface LayoutRequest {
+    kind: Layout;
+    /** For each node, the position that it must keep, if any. */
+    fixed: (Point | undefined)[];
+    /** The indexes of related nodes, without loops. */
+    links: [number, number][];
+    /** The width of the canvas divided by its height. */
+    aspect: number;
+}
+
+/** Captions are wide, so the simulation runs in a space that is narrower by this factor. */
+const STRETCH = 1.6;
+/** Up to this many nodes, relationships are long enough for their captions. */
+const NODES_SPACIOUS = 40;
+
+function force({ fixed, links, aspect }: LayoutRequest): Point[] {
+    const nodes = fixed.map((at) => ({ x: NaN, y: NaN, ...(at && { fx: at.x / STRETCH, fy: at.y }) }));
+    for (const [known, added] of links.flatMap(([a, b]) => [[a, b] as const, [b, a] as const])) {
+        const at = fixed[known];
+        if (at) {
+            Object.assign(nodes[added]!, { x: at.x / STRETCH + 40 * Math.cos(added), y: at.y + 40 * Math.sin(added) });
+        }
+    }
+    const distance = nodes.length <= NODES_SPACIOUS ? 115 : 50;
+    const degrees = Map.groupBy(links.flat(), (index) => index);
+    // hubs and parallel relationships need more room
+    const springs = [...Map.groupBy(links, (link) => link.toSorted().join()).values()].map((bundle) => {
+        const [source, target] = bundle[0]!;
+        const degree = Math.max(degrees.get(source)!.length, degrees.get(target)!.length);
+        return {
+            source,
+            target,
+            length: Math.max(distance + 12 * Math.min(8, bundle.length - 1), 18 * Math.sqrt(degree)),
+        };
+    });
+    const ticks = nodes.length <= 500 ? 400 : 120;
+    const simulation = forceSimulation(nodes)
+        .stop()
+        .alphaDecay(1 - 0.005 ** (1 / ticks))
+        .force(
+            "link",
+            forceLink(springs).distance(({ length }) => length),
+        )
+        .force(
+            "charge",
+            forceManyBody()
+                .strength(-2.5 * distance)
+                .theta(1.2),
+        )
+        .force("x", forceX().strength(0.05))
+        .force("y", forceY().strength(0.05))
+        .tick(ticks / 4);
+    if (!fixed.some(Boolean)) {
+        turnLevel(nodes);
+    }
+    simulation
+        .force("y", forceY().strength(0.05 * Math.min(4, aspect / STRETCH) ** 1.5))
+        .tick(ticks / 4)
+        .force("collision", forceCollide(14 + distance / 4).iterations(2))
+        .tick(ticks / 2);
+    return nodes.map(({ x, y }) => ({ x: x * STRETCH, y }));
+}
+
+/** Rotates the principal axis of the points to the horizontal. */
+function turnLevel(points: Point[]): void {
+    const sum = (term: (point: Point) => number) => points.reduce((total, each) => total + term(each), 0);
+    const angle =
+        Math.atan2(
+            sum(({ x, y }) => 2 * x * y),
+            sum(({ x, y }) => x * x - y * y),
+        ) / 2;
+    const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+    points.forEach((at) => Object.assign(at, { x: at.x * cos + at.y * sin, y: at.y * cos - at.x * sin }));
+}
+
+/** Layers in which relationships point down (Gansner et al., "A Technique for Drawing Directed Graphs", 1993). */
+function hierarchy({ fixed, links }: LayoutRequest): Point[] {
+    const graph = new Graph().setGraph({ nodesep: 10, edgesep: 4, ranksep: 90 });
+    const nodes = fixed.map(() => ({ width: 100, height: 40, x: 0, y: 0 }));
+    nodes.forEach((node, index) => graph.setNode(`${index}`, node));
+    links.forEach(([from, to]) => graph.setEdge(`${from}`, `${to}`, {}));
+    layout(graph);
+    return nodes.map(({ x, y }, index) => fixed[index] ?? { x, y });
+}
+
+self.onmessage = ({ data }: MessageEvent<LayoutRequest>) => self.postMessage({ force, hierarchy }[data.kind](data));

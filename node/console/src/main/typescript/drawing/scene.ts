@@ -1,0 +1,285 @@
+/**
+ * Draws items with Cytoscape.js. A node keeps its position while others come and go, also if it is absent for a while.
+ * Layouts run in a worker, and elements are added in batches, so that the page stays responsive.
+ */
+import cytoscape, {
+    type Core,
+    type ElementDefinition,
+    type NodeSingular,
+    type SingularElementArgument,
+} from "cytoscape";
+import { colour } from "../base/theme";
+import { workerScript } from "../base/workers";
+import { type Item, signs } from "./items";
+import type { Layout, LayoutRequest, Point } from "./layout";
+import { FONT_SIZE, NODE_SIZE, stylesheet } from "./style";
+
+const BATCH = 250;
+const CAPTION_MAX = 24;
+const POSITIONS_MAX = 20_000;
+/** With more elements, lines are fainter . */
+const CROWDED = 500;
+/** In the visible part of the drawing. Beyond it, only changed and selected relationships have captions. */
+const EDGE_CAPTIONS_MAX = 40;
+const NODE_CAPTIONS_MAX = 120;
+
+export interface Listener {
+    select: (id: string | null) => void;
+    expand: (id: string) => void;
+    pin: (id: string) => void;
+}
+
+function cut(text: string): string {
+    const letters = [...text.replace(/\s+/g, " ")];
+    return letters.length > CAPTION_MAX ? `${letters.slice(0, CAPTION_MAX - 1).join("")}…` : letters.join("");
+}
+
+/** The widest sector around a node without a relationship or its caption, in radians clockwise from the top. */
+function freeSector(id: string, items: Item[], positions: Map<string, Point>): { from: number; width: number } {
+    const { x, y } = positions.get(id)!;
+    const others = items.flatMap(({ ends }) => (ends?.includes(id) ? ends.filter((end) => end !== id) : []));
+    const taken = others.map((end) => Math.atan2(positions.get(end)!.x - x, y - positions.get(end)!.y));
+    const angles = [-Math.PI, ...taken.sort((a, b) => a - b), Math.PI];
+    return angles
+        .slice(1)
+        .map((to, index) => ({ from: angles[index]!, width: to - angles[index]! }))
+        .reduce((a, b) => (b.width > a.width ? b : a));
+}
+
+function definitions(items: Item[], positions: Map<string, Point>): ElementDefinition[] {
+    const pair = (item: Item) => JSON.stringify(item.ends?.toSorted());
+    const bundles = Map.groupBy(items, pair);
+    return items.map((item) => {
+        const { id, ends, caption, state, changed } = item;
+        const classes = [item.hue, state, ...(items.length > CROWDED ? ["crowded"] : [])];
+        if (!ends) {
+            return { classes, data: { id, label: [caption, changed.join(", ")].filter(Boolean).map(cut).join("\n") } };
+        }
+        const [source, target] = ends;
+        const bundle = bundles.get(pair(item))!;
+        const { from, width } =
+            source === target && items.length <= CROWDED
+                ? freeSector(source, items, positions)
+                : { from: -2, width: 4 };
+        const turn = from + (width * (bundle.indexOf(item) + 1)) / (bundle.length + 1);
+        // a large bundle is no wider than one of ten
+        const step = source === target ? 56 : Math.min(34, 340 / bundle.length);
+        // without brackets, the sign would look like that of a number
+        const label = (state === "same" ? "" : `[${signs[state]}] `) + cut(caption);
+        return { classes, data: { id, source, target, label, step, turn: `${turn.toFixed(2)}rad` } };
+    });
+}
+
+export class Scene {
+    private readonly cy: Core;
+    private readonly positions = new Map<string, Point>();
+    /** Whether the user has moved the view, which then stays as it is when the canvas is resized. */
+    private isMoved = false;
+    private fitted = "";
+    private timer = 0;
+
+    constructor(container: HTMLElement, listener: Listener) {
+        const cy = cytoscape({
+            container,
+            style: stylesheet(),
+            minZoom: 0.01,
+            maxZoom: 4,
+            autounselectify: true,
+            boxSelectionEnabled: false,
+            textureOnViewport: true,
+        });
+        this.cy = cy;
+        cy.on("onetap", ({ target }) => listener.select(target === cy ? null : target.id()));
+        cy.on("dbltap", "node", ({ target }) => listener.expand(target.id()));
+        cy.on("dragfree", "node", ({ target }) => {
+            this.positions.set(target.id(), { ...target.position() });
+            listener.pin(target.id());
+        });
+        cy.on("mouseover mouseout", "*", ({ type, target }) => {
+            container.style.cursor = type === "mouseover" ? "pointer" : "";
+            container.title = type === "mouseover" ? target.data("label") : "";
+        });
+        cy.on("dragpan scrollzoom pinchzoom", () => (this.isMoved = true));
+        // the event also follows each change of an attribute of the container
+        cy.on("resize", () => this.isMoved || this.fitted === `${cy.width()} ${cy.height()}` || this.fit());
+        cy.on("viewport dragfree", () => {
+            clearTimeout(this.timer);
+            this.timer = setTimeout(() => this.chooseCaptions(), 120);
+        });
+    }
+
+    /** Makes the next {@link show} place all other nodes again. */
+    keepOnly(pinned: ReadonlySet<string>): void {
+        this.positions.forEach((_, id) => pinned.has(id) || this.positions.delete(id));
+    }
+
+    /** @param items nodes first, and only relationships between them */
+    async show(items: Item[], kind: Layout, signal: AbortSignal): Promise<void> {
+        const { cy } = this;
+        const ids = new Set(items.map((each) => each.id));
+        if (this.positions.size > POSITIONS_MAX) {
+            this.keepOnly(ids);
+        }
+        const grows = items.some(({ id }) => !cy.hasElementWithId(id));
+        const moves = await this.arrange(items, kind, signal);
+        await Promise.all(["12px Inter", "12px 'JetBrains Mono'"].map((font) => document.fonts.load(font)));
+        signal.throwIfAborted();
+        cy.remove(cy.elements().filter((each) => !ids.has(each.id())));
+        const all = definitions(items, this.positions);
+        for (let first = 0; first < all.length; first += BATCH) {
+            cy.batch(() => this.put(all.slice(first, first + BATCH)));
+            await new Promise((resolve) => setTimeout(resolve));
+            signal.throwIfAborted();
+        }
+        cy.resize();
+        if (moves || (grows && !this.isMoved)) {
+            this.fit();
+        }
+    }
+
+    private put(batch: ElementDefinition[]): void {
+        const added: ElementDefinition[] = [];
+        for (const each of batch) {
+            const known = this.cy.getElementById(each.data.id!);
+            const at = this.positions.get(each.data.id!);
+            const placed = { ...each, ...(at && { position: { ...at } }) };
+            if (known.empty()) {
+                added.push(placed);
+            } else if (known.scratch("shown") !== JSON.stringify(placed)) {
+                known.json(placed);
+                known.scratch("shown", JSON.stringify(placed));
+            }
+        }
+        this.cy.add(added.map((each) => ({ ...each, scratch: { shown: JSON.stringify(each) } })));
+    }
+
+    /** Places the nodes that have no position, and returns whether there were any. */
+    private async arrange(items: Item[], kind: Layout, signal: AbortSignal): Promise<boolean> {
+        const nodes = items.filter((each) => !each.ends).map((each) => each.id);
+        const fixed = nodes.map((id) => this.positions.get(id));
+        if (fixed.every(Boolean)) {
+            return false;
+        }
+        const indexes = new Map(nodes.map((id, index) => [id, index]));
+        const links = items.flatMap(({ ends }) =>
+            ends && ends[0] !== ends[1] ? [ends.map((id) => indexes.get(id)) as [number, number]] : [],
+        );
+        const aspect = this.cy.width() / Math.max(1, this.cy.height());
+        // layers cannot grow around nodes that stay
+        const stays = nodes.some((id, index) => fixed[index] && !this.cy.getElementById(id).data("pinned"));
+        const worker = new Worker(workerScript("layout"), { type: "module" });
+        const placed = await new Promise<Point[]>((resolve, reject) => {
+            worker.onmessage = ({ data }) => resolve(data);
+            worker.onerror = () => reject(new Error("Cannot compute the layout. The table has the same rows."));
+            signal.addEventListener("abort", reject);
+            worker.postMessage({ kind: stays ? "force" : kind, fixed, links, aspect } satisfies LayoutRequest);
+        }).finally(() => worker.terminate());
+        nodes.forEach((id, index) => this.positions.set(id, fixed[index] ?? placed[index]!));
+        return true;
+    }
+
+    mark(selected: string | null | undefined, pinned: ReadonlySet<string>): void {
+        const { cy } = this;
+        cy.batch(() => {
+            cy.$(".selected, .near").removeClass("selected near");
+            cy.getElementById(selected ?? "")
+                .addClass("selected")
+                .connectedEdges()
+                .addClass("near");
+            cy.$("[?pinned]").data("pinned", false);
+            pinned.forEach((id) => cy.getElementById(id).data("pinned", true));
+        });
+        this.chooseCaptions();
+    }
+
+    /** Keeps captions readable at any zoom. Where two would overlap, the more important element keeps its own. */
+    private chooseCaptions(): void {
+        const { cy } = this;
+        const { x1, x2, y1, y2 } = cy.extent();
+        const isVisible = ({ x, y }: Point) => x > x1 && x < x2 && y > y1 && y < y2;
+        const font = Math.max(FONT_SIZE, Math.round(10.5 / cy.zoom()));
+        const fonts = new Map<string, number>();
+        const taken: (Point & { width: number; height: number })[] = [];
+        const place = (element: SingularElementArgument, x: number, top: number) => {
+            const lines: string[] = element.data("label").split("\n");
+            const [width, height] = [
+                0.58 * font * Math.max(...lines.map((each) => each.length + 1)),
+                1.2 * font * lines.length,
+            ];
+            const y = top + height / 2;
+            if (
+                !taken.some(
+                    (box) =>
+                        2 * Math.abs(box.x - x) < box.width + width && 2 * Math.abs(box.y - y) < box.height + height,
+                )
+            ) {
+                taken.push({ x, y, width, height });
+                fonts.set(element.id(), font);
+            }
+        };
+        const nodes = cy
+            .nodes()
+            .filter((node) => isVisible(node.position()))
+            .nodes();
+        const rank = (node: NodeSingular) =>
+            node.hasClass("selected") ? 2e6 : node.degree(false) + (node.hasClass("same") ? 0 : 1e6);
+        const ranked = nodes.map((node) => ({ node, rank: rank(node) })).sort((a, b) => b.rank - a.rank);
+        for (const { node } of ranked.slice(0, nodes.length > CROWDED ? NODE_CAPTIONS_MAX / 4 : NODE_CAPTIONS_MAX)) {
+            place(node, node.position("x"), node.position("y") + NODE_SIZE / 2);
+        }
+        const edges = nodes.connectedEdges();
+        for (const group of cy.zoom() < 0.6 ? [] : [edges, edges.not(".same"), edges.filter(".near")]) {
+            if (group.length <= EDGE_CAPTIONS_MAX) {
+                group.forEach((edge) => void fonts.set(edge.id(), 0.8 * font));
+            }
+        }
+        edges.filter(".selected").forEach((edge) => void fonts.set(edge.id(), font));
+        cy.batch(() =>
+            cy.elements().forEach((each) => {
+                const size = fonts.get(each.id()) ?? 0;
+                if (size !== (each.data("font") ?? 0)) {
+                    each.data("font", size);
+                }
+            }),
+        );
+    }
+
+    fit(): void {
+        const { cy } = this;
+        const { x1, y1, w, h } = (cy.elements().length > CROWDED ? cy.nodes() : cy.elements()).boundingBox({
+            includeLabels: false,
+            includeUnderlays: false,
+        });
+        // the margins are for captions, whose size does not depend on the zoom
+        const zoom = Math.max(cy.minZoom(), Math.min(1.25, (cy.width() - 130) / w, (cy.height() - 64) / h));
+        const pan = { x: cy.width() / 2 - zoom * (x1 + w / 2), y: cy.height() / 2 - 10 - zoom * (y1 + h / 2) };
+        cy.viewport({ zoom, pan });
+        this.fitted = `${cy.width()} ${cy.height()}`;
+        this.isMoved = false;
+    }
+
+    zoom(factor: number): void {
+        const { cy } = this;
+        cy.zoom({ level: cy.zoom() * factor, renderedPosition: { x: cy.width() / 2, y: cy.height() / 2 } });
+        this.isMoved = true;
+    }
+
+    centre(id: string): void {
+        this.cy.zoom(Math.max(1, this.cy.zoom())).center(this.cy.getElementById(id));
+        this.isMoved = true;
+    }
+
+    /** The visible part at twice its size. */
+    image(): Promise<Blob> {
+        return this.cy.png({ output: "blob-promise", bg: colour("ground"), scale: 2 });
+    }
+
+    recolour(): void {
+        this.cy.style(stylesheet());
+    }
+
+    close(): void {
+        clearTimeout(this.timer);
+        this.cy.destroy();
+    }
+}

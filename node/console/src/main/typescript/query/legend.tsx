@@ -1,0 +1,84 @@
+/** The types in a drawing. The menu of each one chooses its caption and colour. */
+import { useMutation } from "@tanstack/react-query";
+import type { Json, Schema } from "../base/api";
+import { client, graphPath, useCaller } from "../base/data";
+import { count } from "../base/format";
+import { Failure, TypeName } from "../base/parts";
+import { type Choice, PickerButton } from "../base/picker";
+import { newKey, request } from "../base/request";
+import { HUES, type Look, captionProperty, hue, lookOf, setLook } from "../base/values";
+import type { Element } from "./graph";
+
+const COLOURS = ["Grey", "Blue", "Orange", "Teal", "Magenta", "Olive", "Violet", "Pink", "Green", "Slate", "Red"];
+
+const canName = (value: Json): boolean =>
+    typeof value !== "object" || ["$integer", "$decimal", "$date"].some((tag) => value !== null && tag in value);
+
+interface Options {
+    schema: Schema;
+    elements: Element[];
+    onChange: () => void;
+    /** Called when the server has stored a caption, which the rows do not have yet. */
+    onStored: () => void;
+}
+
+export function Legend({ schema, elements, onChange, onStored }: Options) {
+    const mayStore = useCaller().data?.right === "administer";
+    const choose = (type: string, look: Look) => {
+        setLook(schema.graph, type, look);
+        onChange();
+    };
+    const store = useMutation({
+        mutationFn: async (type: string) => {
+            const body = { captions: { [type]: lookOf(schema.graph, type).caption } };
+            await request("POST", `${graphPath(schema.graph)}/rules`, { body, key: newKey() });
+            await client.invalidateQueries({ queryKey: ["schema"] });
+            choose(type, { caption: undefined });
+            onStored();
+        },
+    });
+    const choices = (type: string, members: Element[]): Choice[] => {
+        const own = lookOf(schema.graph, type).caption;
+        const names = new Set(
+            members.flatMap(({ entity: { properties } }) =>
+                Object.keys(properties).filter((name) => canName(properties[name]!)),
+            ),
+        );
+        const shared = { id: "store", text: `Use ${own} for everyone, also in reviews`, run: () => store.mutate(type) };
+        return [
+            ...(mayStore && own !== undefined ? [shared] : []),
+            ...[undefined, ...names].map((caption, index) => ({
+                id: `caption ${index}`,
+                group: "Caption",
+                text: caption ?? `Default (${captionProperty(schema, type) ?? "automatic"})`,
+                chosen: caption === own,
+                run: () => choose(type, { caption }),
+            })),
+            ...HUES.map((each, index) => ({
+                id: each,
+                group: "Colour",
+                text: COLOURS[index]!,
+                label: <TypeName hue={each}>{COLOURS[index]}</TypeName>,
+                chosen: each === hue(schema, type),
+                run: () => choose(type, { hue: each }),
+            })),
+        ];
+    };
+    const nodesFirst = elements.toSorted((a, b) => Number(!!a.ends) - Number(!!b.ends));
+    return (
+        <>
+            {[...Map.groupBy(nodesFirst, (each) => each.entity.type)].map(([type, members]) => (
+                <PickerButton
+                    key={type}
+                    label={`Caption and colour of ${type}`}
+                    placeholder="Property or colour"
+                    className={members[0]!.ends ? "chip of-edges" : "chip"}
+                    choices={choices(type, members)}
+                >
+                    <TypeName hue={hue(schema, type)}>{type}</TypeName> {count(members.length)}
+                </PickerButton>
+            ))}
+            {store.error && <Failure error={store.error} />}
+        </>
+    );
+}
